@@ -796,7 +796,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- mvn verify -Papi: fails if a library breaks the API that the manual shows. `.ci/build-releases last` builds the old jars. -->
+    <!-- mvn verify -Papi: fails if a library breaks the API that the manual shows. `.ci/build-releases` builds the old jars. -->
     <profile>
       <id>api</id>
       <build>

@@ -30,18 +30,3 @@ kind: Secret
 data:
   rollcall.yaml: {{ $file }}
 {{- end }}
-
-{{- /*
-The chart of release 7 kept such settings in ConfigMaps, which were hooks. Helm does not own them, so only a hook with the same
-name can delete one. A rollback to that chart creates its ConfigMap again.
-*/}}
-{{- range (lookup "v1" "ConfigMap" .Release.Namespace "").items }}
-{{- if eq (dig "labels" "rollcall/settings-of" "" .metadata) $name }}
-{{- $isMounted := or $isRolling (contains (dict "configMap" (pick .metadata "name") | toJson) $volumes) }}
-{{- $events := ternary "post-delete" "post-install,post-upgrade,post-delete" $isMounted }}
----
-apiVersion: v1
-kind: ConfigMap
-{{ include "rollcall.metadata" (dict "root" $ "name" .metadata.name "annotations" (dict "helm.sh/hook" $events "helm.sh/hook-delete-policy" "before-hook-creation,hook-succeeded")) }}
-{{- end }}
-{{- end }}

@@ -39,23 +39,6 @@ public record ClientSettings(
         }
     }
 
-    /** Creates settings without a token or certificate. */
-    public ClientSettings(
-            List<ServerAddress> servers,
-            String zone,
-            @Nullable Instance instance,
-            LookUp lookUp,
-            Calls calls,
-            String namespace) {
-        this(servers, zone, instance, lookUp, calls, namespace, Login.NONE);
-    }
-
-    /** Creates settings without a namespace. */
-    public ClientSettings(
-            List<ServerAddress> servers, String zone, @Nullable Instance instance, LookUp lookUp, Calls calls) {
-        this(servers, zone, instance, lookUp, calls, "");
-    }
-
     /** Checks a list of servers, and returns their addresses in a namespace. */
     static List<ServerAddress> checked(List<ServerAddress> given, String namespace) {
         List<ServerAddress> servers =
@@ -85,18 +68,6 @@ public record ClientSettings(
             @Nullable Path snapshot,
             long maxBodyBytes,
             LookUpScope scope) {
-        /** Creates the settings of a client that follows all applications. */
-        public LookUp(
-                boolean enabled,
-                Duration interval,
-                boolean onlyUp,
-                boolean watch,
-                Distrust distrust,
-                @Nullable Path snapshot,
-                long maxBodyBytes) {
-            this(enabled, interval, onlyUp, watch, distrust, snapshot, maxBodyBytes, LookUpScope.EVERYTHING);
-        }
-
         public LookUp {
             requirePositive("refreshInterval", interval);
             if (maxBodyBytes < 1_024) {
@@ -146,17 +117,6 @@ public record ClientSettings(
             Backoff quarantine,
             Backoff retry,
             @Nullable Path trusted) {
-        /** Creates the settings of a client that accepts the authorities of Java. */
-        public Calls(
-                Duration connectTimeout,
-                Duration requestTimeout,
-                Duration fetchTimeout,
-                Duration closeTimeout,
-                Backoff quarantine,
-                Backoff retry) {
-            this(connectTimeout, requestTimeout, fetchTimeout, closeTimeout, quarantine, retry, null);
-        }
-
         public Calls {
             requirePositive("connectTimeout", connectTimeout);
             requirePositive("requestTimeout", requestTimeout);

@@ -47,7 +47,7 @@ final class MessageReader implements Closeable {
     private final List<NodeId> nodes = new ArrayList<>();
     private final Set<NodeId> named = new HashSet<>();
     private @Nullable JsonToken ahead;
-    private int release = Releases.LAST_STRICT;
+    private int release;
     /** The list that is being read, for error messages, and the index of its element; -1 outside of lists. */
     private String place = "the message";
 
@@ -103,7 +103,7 @@ final class MessageReader implements Closeable {
     }
 
     void readRelease() throws IOException {
-        release = (int) number("release", Releases.LAST_STRICT + 1L, Integer.MAX_VALUE);
+        release = (int) number("release", Releases.OLDEST_PEER, Integer.MAX_VALUE);
     }
 
     /** The sender's release. */
@@ -113,7 +113,7 @@ final class MessageReader implements Closeable {
 
     /** Reads the fields of one call of {@link MessageWriter#since}. Returns {@code absent} if the sender lacks them. */
     <T> T added(Reading<T> fields, T absent) throws IOException {
-        if (release == Releases.LAST_STRICT || isAtEnd()) {
+        if (isAtEnd()) {
             return absent;
         }
         int known = nodes.size();
@@ -144,7 +144,7 @@ final class MessageReader implements Closeable {
 
     /** Reads what {@link MessageWriter#rows} wrote. */
     <T> List<T> rows(String what, int most, Reading<T> fields) throws IOException {
-        return list(what, most, fields, release > Releases.LAST_STRICT);
+        return list(what, most, fields, true);
     }
 
     /** Reads a list. It leaves out a record whose statement is unreadable, which would otherwise block all others. */

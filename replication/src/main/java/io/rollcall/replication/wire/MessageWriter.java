@@ -23,7 +23,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,10 +75,6 @@ final class MessageWriter implements Closeable {
         if (display && out.getOutputContext().inObject()) {
             out.writeFieldName(name);
         }
-    }
-
-    boolean isForStrictPeer() {
-        return receiverRelease <= Releases.LAST_STRICT;
     }
 
     /**
@@ -136,7 +131,7 @@ final class MessageWriter implements Closeable {
 
     /** Writes a list of values with several fields. Each is an array, so that a later release can add fields. */
     <T> MessageWriter rows(String name, Collection<T> values, Writing<T> fields) throws IOException {
-        if (display || isForStrictPeer()) {
+        if (display) {
             return objects(name, values, fields);
         }
         return list(name, values, (value, same) -> {
@@ -144,12 +139,6 @@ final class MessageWriter implements Closeable {
             fields.write(value, this);
             out.writeEndArray();
         });
-    }
-
-    /** Writes rows of homes. Release 7 learns their silence from {@link Silence#repeated}. */
-    <T> MessageWriter homes(String name, Collection<T> homes, Function<T, Silence> silence, Writing<T> fields)
-            throws IOException {
-        return rows(name, isForStrictPeer() ? Silence.repeated(homes, silence) : homes, fields);
     }
 
     MessageWriter number(String name, long value) throws IOException {

@@ -111,7 +111,7 @@ public sealed interface OutboxItem {
 
         private static Summary read(MessageReader in) throws IOException {
             return new Summary(
-                    Silence.folded(in.rows("writers", WireLimits.NODES, Progress::read), Progress::with),
+                    in.rows("writers", WireLimits.NODES, Progress::read),
                     in.retired(),
                     in.distinct("preserved", WireLimits.NODES, home -> home.node("home")));
         }
@@ -119,7 +119,7 @@ public sealed interface OutboxItem {
         @Override
         public void write(MessageWriter out) throws IOException {
             out.open(FORM)
-                    .homes("writers", writers, Progress::silence, Progress::write)
+                    .rows("writers", writers, Progress::write)
                     .retired(retired)
                     .list("preserved", preserved, (home, list) -> list.node("home", home))
                     .end();
@@ -140,7 +140,7 @@ public sealed interface OutboxItem {
          * The progress of a writer.
          *
          * @param beat the highest by which the writer vouched at the sender, 0 if none
-         * @param sinceVouched zero for a writer that is alive or remembered, and in release 7
+         * @param sinceVouched zero for a writer that is alive or remembered
          */
         public record Progress(NodeId writer, long seq, long beat, Silence silence, Duration sinceVouched) {
             public Progress(NodeId writer, long seq, long beat) {
@@ -162,10 +162,6 @@ public sealed interface OutboxItem {
                         .number("beat", beat)
                         .since(8, silence::write)
                         .since(8, age -> age.nanos("sinceVouched", sinceVouched));
-            }
-
-            private Progress with(Silence other) {
-                return new Progress(writer, seq, beat, other, sinceVouched);
             }
         }
     }

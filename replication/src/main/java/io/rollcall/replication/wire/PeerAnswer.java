@@ -80,10 +80,6 @@ public sealed interface PeerAnswer {
                         .nanos("sinceVouched", sinceVouched)
                         .since(8, silence::write);
             }
-
-            private HomeAge with(Silence other) {
-                return new HomeAge(home, beat, sinceVouched, other);
-            }
         }
 
         public Part {
@@ -99,7 +95,7 @@ public sealed interface PeerAnswer {
                     in.vector("vector"),
                     in.vector("floors"),
                     in.retired(),
-                    Silence.folded(in.rows("homes", WireLimits.NODES, HomeAge::read), HomeAge::with),
+                    in.rows("homes", WireLimits.NODES, HomeAge::read),
                     in.digestKey(),
                     in.list("records", WireLimits.LISTED, RecordLayout::read),
                     in.cursor(),
@@ -113,7 +109,7 @@ public sealed interface PeerAnswer {
                     .vector("upTo", upTo)
                     .vector("floors", floors)
                     .retired(retired)
-                    .homes("homes", homes, HomeAge::silence, HomeAge::write)
+                    .rows("homes", homes, HomeAge::write)
                     .digestKey(key)
                     .objects("records", records, RecordLayout::write)
                     .cursor("next", next);

@@ -19,9 +19,6 @@ public final class PeerCodec {
     /** A new field needs no new version; see {@link MessageWriter#since}. */
     private static final int VERSION = 2;
 
-    /** The version of release 7. It lacks the sender's release, and the arrays around {@link MessageWriter#rows}. */
-    private static final int STRICT_VERSION = 1;
-
     /** Added to the number of a request's kind, this gives the number of its answer. */
     private static final int ANSWER = 10;
 
@@ -59,11 +56,7 @@ public final class PeerCodec {
     private static byte[] message(int release, NodeId sender, int number, MessageWriter.Fields fields) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(512);
         try (MessageWriter out = MessageWriter.smile(bytes, release)) {
-            if (out.isForStrictPeer()) {
-                out.open(STRICT_VERSION);
-            } else {
-                out.open(VERSION).number("release", Releases.CURRENT);
-            }
+            out.open(VERSION).number("release", Releases.CURRENT);
             fields.write(out.number("kind", number).node("sender", sender));
             out.end();
         } catch (IOException impossible) {
@@ -120,12 +113,10 @@ public final class PeerCodec {
         try {
             in.open("message");
             long version = in.number("version");
-            if (version == VERSION) {
-                in.readRelease();
-            } else if (version != STRICT_VERSION) {
-                throw in.refusal("form " + version + " of messages is not known here, only " + STRICT_VERSION + " and "
-                        + VERSION);
+            if (version != VERSION) {
+                throw in.refusal("form " + version + " of messages is not known here, only " + VERSION);
             }
+            in.readRelease();
             T read = content.read(in);
             in.end("message");
             in.nothingMore();

@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -100,14 +99,6 @@ public sealed interface PeerRequest {
      * seen} was below a floor then.
      */
     record Pull(Vector seen, boolean whole, @Nullable Cursor after) implements PeerRequest {
-        /** Release 7 sends its {@link HomeReport} only if the vector has this writer. */
-        private static final NodeId READS_REPORT = new NodeId("rollcall:home-report", 0);
-
-        private Vector seenWithMark() {
-            TreeMap<NodeId, Long> marked = new TreeMap<>(seen.reached());
-            marked.put(READS_REPORT, 0L);
-            return new Vector(marked);
-        }
 
         private static Pull read(MessageReader in) throws IOException {
             return new Pull(in.vector("vector"), in.flag("whole"), in.cursor());
@@ -115,9 +106,7 @@ public sealed interface PeerRequest {
 
         @Override
         public void write(MessageWriter out) throws IOException {
-            out.vector("seen", out.isForStrictPeer() ? seenWithMark() : seen)
-                    .flag("whole", whole)
-                    .cursor("after", after);
+            out.vector("seen", seen).flag("whole", whole).cursor("after", after);
         }
     }
 
@@ -251,7 +240,7 @@ public sealed interface PeerRequest {
                     in.number("number"),
                     in.vector("vector"),
                     in.natural("raft"),
-                    in.isAtEnd() ? Namespace.PUBLIC : new Namespace(in.name("namespace")),
+                    new Namespace(in.name("namespace")),
                     Set.copyOf(in.added(
                             more -> more.list(
                                     "applications",
@@ -262,10 +251,10 @@ public sealed interface PeerRequest {
 
         @Override
         public void write(MessageWriter out) throws IOException {
-            out.number("number", number).vector("upTo", upTo).number("raft", raft);
-            if (!namespace.isPublic() || !out.isForStrictPeer()) {
-                out.text("namespace", namespace.name());
-            }
+            out.number("number", number)
+                    .vector("upTo", upTo)
+                    .number("raft", raft)
+                    .text("namespace", namespace.name());
             out.since(
                     8,
                     more -> more.list(

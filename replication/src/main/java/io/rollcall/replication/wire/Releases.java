@@ -8,8 +8,5 @@ public final class Releases {
     /** A node refuses peers of earlier releases. */
     public static final int OLDEST_PEER = CURRENT - 1;
 
-    /** This release refuses each field that it does not know. Later ones skip such fields. */
-    static final int LAST_STRICT = 7;
-
     private Releases() {}
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Messages from and to nodes of release 7, and of a later release. */
+/** Messages from and to nodes of the last release, and of a later one. */
 class OtherReleasesTest {
     private static final NodeId A = new NodeId("a", 1);
     private static final NodeId B = new NodeId("b", 2);
@@ -59,21 +59,18 @@ class OtherReleasesTest {
     }
 
     @Test
-    void each_release_gets_the_fields_that_it_knows() throws IOException {
-        assertThat(tokens(7, summary(HELD))).isEqualTo("[ 1 1 a 1 [ [ 1 [ b 2 5 6 1 5 6 ] [ ] [ ] ] ] ]");
+    void the_last_release_gets_the_fields_that_it_knows() throws IOException {
         assertThat(tokens(8, summary(HELD)))
                 .isEqualTo("[ 2 " + Releases.CURRENT + " 1 a 1 [ [ 1 [ [ b 2 5 6 1 0 ] ] [ ] [ ] ] ] ]");
 
         PeerRequest pull = new PeerRequest.Pull(Vector.EMPTY, false, null);
-        assertThat(tokens(7, pull)).isEqualTo("[ 1 2 a 1 [ rollcall:home-report 0 0 ] false null ]");
         assertThat(tokens(8, pull)).endsWith(" 2 a 1 [ ] false null ]");
     }
 
     @Test
-    void only_release_8_gets_the_applications_of_a_drain() throws IOException {
+    void a_query_for_a_drain_names_its_applications() throws IOException {
         PeerRequest query = new PeerRequest.DeliveryQuery(5, Vector.EMPTY, 0, Namespace.PUBLIC, Set.of("PAY", "CART"));
 
-        assertThat(tokens(7, query)).isEqualTo("[ 1 8 a 1 5 [ ] 0 ]");
         assertThat(tokens(8, query)).endsWith(" 8 a 1 5 [ ] 0 public [ CART PAY ] ]");
         assertThat(PeerCodec.decodeRequest(PeerRequest.Kind.TOLD, PeerCodec.encode(A, query))
                         .message())
@@ -81,18 +78,16 @@ class OtherReleasesTest {
     }
 
     @Test
-    void only_release_8_gets_the_age_of_a_vouch_in_a_summary() throws IOException {
+    void a_summary_keeps_the_age_of_a_vouch() throws IOException {
         PeerRequest aged = summary(new Progress(B, 5, 6, Silence.HELD, Duration.ofMinutes(5)));
 
-        for (int release : List.of(7, 8)) {
-            assertThat(PeerCodec.decodeRequest(PeerRequest.Kind.BATCH, PeerCodec.encodeFor(release, A, aged))
-                            .message())
-                    .isEqualTo(release == 7 ? summary(HELD) : aged);
-        }
+        assertThat(PeerCodec.decodeRequest(PeerRequest.Kind.BATCH, PeerCodec.encodeFor(8, A, aged))
+                        .message())
+                .isEqualTo(aged);
     }
 
     @Test
-    void only_release_8_gets_the_hold_of_a_stay() throws IOException {
+    void a_part_keeps_the_hold_of_a_stay() throws IOException {
         RememberedHome home = new RememberedHome(B, 1, Duration.ZERO, Duration.ZERO, Duration.ZERO);
         HomeReport.Hold hold = new HomeReport.Hold(true, Duration.ofMinutes(11));
         HomeReport report = new HomeReport(Vector.EMPTY, List.of(new HomeReport.Stay(home, Duration.ZERO, null, hold)));
@@ -108,29 +103,9 @@ class OtherReleasesTest {
                 null,
                 report);
 
-        for (int release : List.of(7, 8)) {
-            var read = (PeerAnswer.Part)
-                    PeerCodec.decodeAnswer(PeerRequest.Kind.PULL, PeerCodec.encodeFor(release, A, 3, part))
-                            .message();
-            assertThat(read.report().stays().get(0).hold()).isEqualTo(release == 7 ? HomeReport.Hold.USUAL : hold);
-        }
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void the_format_of_release_7_loses_nothing(PeerRequest.Kind kind) throws IOException {
-        for (long seed = 1; seed <= 20; seed++) {
-            MessageGenerator generator = new MessageGenerator(seed);
-            PeerAnswer answer = generator.answer(kind);
-            assertThat(PeerCodec.decodeAnswer(kind, PeerCodec.encodeFor(7, A, 3, answer)))
-                    .isEqualTo(new FromPeer<>(A, 7, 3, answer));
-            // A pull gains a writer.
-            if (kind != PeerRequest.Kind.PULL) {
-                PeerRequest request = generator.request(kind);
-                assertThat(PeerCodec.decodeRequest(kind, PeerCodec.encodeFor(7, A, request)))
-                        .isEqualTo(new FromPeer<>(A, 7, 0, request));
-            }
-        }
+        var read = (PeerAnswer.Part) PeerCodec.decodeAnswer(PeerRequest.Kind.PULL, PeerCodec.encodeFor(8, A, 3, part))
+                .message();
+        assertThat(read.report().stays().get(0).hold()).isEqualTo(hold);
     }
 
     @ParameterizedTest

@@ -37,7 +37,7 @@ class StrictReadingTest {
                 .disable(SmileGenerator.Feature.ENCODE_BINARY_AS_7BIT)
                 .build();
         try (SmileGenerator smile = factory.createGenerator(bytes)) {
-            write(smile, List.of(OPEN, version, number, "sender", 1, List.of(content)));
+            write(smile, List.of(OPEN, version, Releases.CURRENT, number, "sender", 1, List.of(content)));
         } catch (IOException impossible) {
             throw new AssertionError(impossible);
         }
@@ -61,7 +61,7 @@ class StrictReadingTest {
     }
 
     private static void assertRefused(PeerRequest.Kind kind, String why, Object... content) {
-        byte[] message = message(1, kind.number, content);
+        byte[] message = message(2, kind.number, content);
         assertThatThrownBy(() -> PeerCodec.decodeRequest(kind, message))
                 .isInstanceOf(MalformedMessageException.class)
                 .hasMessageContaining(why);
@@ -74,13 +74,13 @@ class StrictReadingTest {
 
     /** Checks that a repair with this record and a valid one is read as the valid one alone. */
     private static void assertRecordLeftOut(String why, List<?> record) throws MalformedMessageException {
-        byte[] alone = message(1, 0, record);
+        byte[] alone = message(2, 0, record);
         assertThatThrownBy(() -> readRecordAfterHead(alone))
                 .hasMessageContaining("ORDERS")
                 .hasMessageContaining(why);
 
         List<?> records = List.of(OPEN, OPEN, record, OPEN, statement(MEMBERS, "UP", 30), END);
-        byte[] repair = message(1, PeerRequest.Kind.REPAIR.number, EMPTY, records, EMPTY, EMPTY, END);
+        byte[] repair = message(2, PeerRequest.Kind.REPAIR.number, EMPTY, records, EMPTY, EMPTY, END);
         var read = (PeerRequest.Repair)
                 PeerCodec.decodeRequest(PeerRequest.Kind.REPAIR, repair).message();
         assertThat(read.records())
@@ -92,6 +92,7 @@ class StrictReadingTest {
         try (MessageReader in = new MessageReader(message)) {
             in.open("message");
             in.number("version");
+            in.readRelease();
             in.number("kind");
             in.node("sender");
             RecordLayout.read(in.number("form"), in);
@@ -220,7 +221,7 @@ class StrictReadingTest {
     void a_declared_length_beyond_the_end_of_the_message_is_refused() {
         // The length 2^31 - 1 in Smile's encoding: seven bits in each byte, six in the last.
         List<Byte> length = List.of((byte) 0x0F, (byte) 0x7F, (byte) 0x7F, (byte) 0x7F, (byte) 0xBF);
-        byte[] claim = message(1, PeerRequest.Kind.BUCKETS.number, 1, 2, (byte) 0xFD, length);
+        byte[] claim = message(2, PeerRequest.Kind.BUCKETS.number, 1, 2, (byte) 0xFD, length);
         assertThatThrownBy(() -> PeerCodec.decodeRequest(PeerRequest.Kind.BUCKETS, claim))
                 .isInstanceOf(MalformedMessageException.class);
     }

@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * add fields.
  *
  * @param stamp identifies the report; a peer that sends this stamp does not get the report again
- * @param afterWrite the home's last write when a hold last ended there; 0 from release 7
+ * @param afterWrite the home's last write when a hold last ended there
  * @param isTooLong whether the node holds more instances than a report may name; it then names only applications
  * @param applications in a report that is too long, the applications whose UP instances at this home are all held
  * @param findings has the reasons of those {@code keys} that have not merely expired

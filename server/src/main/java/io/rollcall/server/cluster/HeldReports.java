@@ -138,7 +138,7 @@ final class HeldReports {
             if (isHeardWithin(SILENT_AFTER, node)
                     && !node.id().name().equals(view.self().name())) {
                 Home home = homes.computeIfAbsent(node.id(), first -> new Home());
-                home.update(mayHold(node, view), isAnyHeld);
+                home.update(node.preserved(), isAnyHeld);
                 all.put(node.id(), home.report);
                 contacts.put(node.id(), home.contact());
             }
@@ -149,19 +149,6 @@ final class HeldReports {
                         && !each.getValue().report.stamp().isEmpty())
                 .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().report));
         return all;
-    }
-
-    /**
-     * Third nodes relay the beats of a node that cannot call this one, but those of release 7 do not say whether it holds instances. Its instances
-     * must not count as confirmed without a report, so it is asked whenever another node holds some.
-     */
-    private static boolean mayHold(KnownNode node, ClusterView view) {
-        return node.preserved()
-                || (view.nodes().stream().anyMatch(KnownNode::preserved)
-                        && view.peers().stream()
-                                .filter(peer -> peer.node().equals(Optional.of(node.id())))
-                                .noneMatch(peer ->
-                                        peer.link() == ClusterView.Link.UP || peer.life() == ClusterView.Life.CALLING));
     }
 
     /** As of the last update. A node without an entry is silent, or has ended. */

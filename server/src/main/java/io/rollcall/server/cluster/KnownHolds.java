@@ -21,8 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The holds and skips of the whole cluster, as one node passes them to a starting node or saves them for its own next
- * start. The text is JSON, so later releases may only add fields. Release 7 reads and writes it as a {@link HeldReport}
- * whose stamp is the longest wait in seconds.
+ * start. The text is JSON, so later releases may only add fields.
  *
  * @param isSaved whether the holds come from a file, and not from a running node
  * @param changedAtMillis the wall time of the last change of any hold, which tells the newest of several files
@@ -133,7 +132,7 @@ record KnownHolds(boolean isSaved, long changedAtMillis, long fileMillis, Map<In
         Map<InstanceKey, Hold> holds = new LinkedHashMap<>();
         for (int i = 0; i < keys.size(); i++) {
             JsonNode detail = json.path("details").path(i);
-            int seconds = detail.path(1).asInt(json.path("stamp").asInt());
+            int seconds = detail.path(1).asInt(NO_WAIT);
             SkipWait wait = seconds < 0
                     ? null
                     : new SkipWait(Duration.ofSeconds(seconds), detail.path(2).asBoolean());
@@ -149,14 +148,9 @@ record KnownHolds(boolean isSaved, long changedAtMillis, long fileMillis, Map<In
     }
 
     private String text() {
-        long longestWait = isSaved
-                ? 0
-                : holds.values().stream().mapToLong(Hold::waitedSeconds).reduce(0, Math::max);
         return new String(
                 Json.write(json -> {
                     json.writeStartObject();
-                    json.writeStringField("stamp", Long.toString(longestWait));
-                    // Release 7 must not take saved holds for those of a running node.
                     HeldReport.writeKeys(json, isSaved ? "saved" : "held", holds.keySet());
                     json.writeNumberField("changedAt", changedAtMillis);
                     if (!isSaved) {

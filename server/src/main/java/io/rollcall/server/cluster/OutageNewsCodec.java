@@ -28,7 +28,7 @@ final class OutageNewsCodec implements TextCodec<OutageNews> {
     private static final String ENDED = "ended";
     private static final String RETIRED = "retired";
 
-    /** The sixth word is unused. Release 7 expects it. */
+    /** The sixth word is unused. Release 8 expects it. */
     private static final int ABSENCE_WORDS = 7;
 
     @Override

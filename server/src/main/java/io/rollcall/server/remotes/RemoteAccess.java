@@ -55,7 +55,8 @@ record RemoteAccess(
             Duration.ofSeconds(30),
             Duration.ofSeconds(1),
             new Backoff(Duration.ofSeconds(5), Duration.ofMinutes(1)),
-            new Backoff(Duration.ofMillis(250), Duration.ofSeconds(5)));
+            new Backoff(Duration.ofMillis(250), Duration.ofSeconds(5)),
+            null);
 
     static final String MORE_HEAP = "; raise -Xmx in ROLLCALL_JAVA_OPTS";
     static final String NEEDS_HTTPS = "its port speaks TLS; use https in place of http";

@@ -4,6 +4,7 @@ import io.rollcall.client.ClientEnvironment;
 import io.rollcall.client.ClientSettings;
 import io.rollcall.client.Directory;
 import io.rollcall.client.Freshness;
+import io.rollcall.client.LookUpScope;
 import io.rollcall.client.RegistryChange;
 import io.rollcall.client.RegistryClient;
 import io.rollcall.client.RegistryReply;
@@ -142,9 +143,11 @@ final class RemoteLink implements ObservedTransport.Observer {
         if (closed || way == null) {
             return;
         }
-        var lookUp = new ClientSettings.LookUp(true, limits.poll, false, true, NO_DISTRUST, null, maxListBytes());
+        var lookUp = new ClientSettings.LookUp(
+                true, limits.poll, false, true, NO_DISTRUST, null, maxListBytes(), LookUpScope.EVERYTHING);
         RegistryClient started = RegistryClient.start(
-                new ClientSettings(access.servers(), "", null, lookUp, RemoteAccess.CALLS),
+                new ClientSettings(
+                        access.servers(), "", null, lookUp, RemoteAccess.CALLS, "", ClientSettings.Login.NONE),
                 new ClientEnvironment(
                         loop,
                         environment.wall(),

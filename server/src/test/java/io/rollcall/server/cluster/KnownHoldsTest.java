@@ -38,17 +38,9 @@ class KnownHoldsTest {
                         CART,
                         new KnownHolds.Hold(HoldReason.UNREACHABLE, new SkipWait(Duration.ofSeconds(25), true), 7)));
 
-        assertThat(KnownHolds.CODEC.encode(expected)).isEqualTo(SAVED);
+        assertThat(KnownHolds.CODEC.encode(expected)).isEqualTo(SAVED.replace("\"stamp\":\"0\",", ""));
         assertThat(read(SAVED)).isEqualTo(expected);
         assertThat(read(SAVED.replace("7]]", "7,{}]],\"later\":[]"))).isEqualTo(expected);
-    }
-
-    @Test
-    void each_instance_of_release_7_gets_the_longest_wait_but_no_skip() {
-        assertThat(read("{\"stamp\":\"50\",\"tooLong\":false,\"held\":[\"CART\",\"1\"],\"applications\":[]}")
-                        .holds())
-                .isEqualTo(Map.of(
-                        CART, new KnownHolds.Hold(HoldReason.EXPIRED, new SkipWait(Duration.ofSeconds(50), false), 0)));
     }
 
     @Test

@@ -109,10 +109,10 @@ class ChartRolloutTest {
     }
 
     @Test
-    void an_installation_of_the_first_chart_keeps_its_services_secrets_and_volumes() {
-        Path first = Needs.file(
-                Path.of(System.getProperty("releases", "../target/releases"), "chart-a1d8fab2"), ".ci/build-releases");
-        shell.run("helm install rollcall " + first.toAbsolutePath() + " --create-namespace --set " + EARLIER_VALUES);
+    void an_installation_of_the_last_chart_keeps_its_services_secrets_and_volumes() {
+        Path last = Needs.file(
+                Path.of(System.getProperty("releases", "../target/releases"), "chart-29e053fa"), ".ci/build-releases");
+        shell.run("helm install rollcall " + last.toAbsolutePath() + " --create-namespace --set " + EARLIER_VALUES);
         awaitTags("old", "old", "old");
         markReady(0, 1, 2);
         awaitRollout();

@@ -159,7 +159,7 @@ class QuestionTextsTest {
         assertThat(answerOfSent("nacos-held " + report.replaceAll(".*(<.*>).*", "$1")))
                 .isEqualTo("unchanged");
         assertThat(answer("held-anywhere"))
-                .matches("\\{\"stamp\":\"0\",\"held\":\\[(\"HELD\",\"held-\\d\",?)+],\"changedAt\":\\d+,\"fileAt\":0,"
+                .matches("\\{\"held\":\\[(\"HELD\",\"held-\\d\",?)+],\"changedAt\":\\d+,\"fileAt\":0,"
                         + "\"details\":\\[(\\[\"EXPIRED\",-1,false,\\d+],?)+]}");
     }
 

@@ -35,8 +35,6 @@ public final class VirtualNode {
     public final int nacosPort = Ports.freePair(1_000);
     public final int dnsPort = Ports.free();
 
-    private volatile @Nullable String ignoredQuestions;
-
     final String name;
     final VirtualDns dns;
 
@@ -339,7 +337,7 @@ public final class VirtualNode {
         PeerResource peers =
                 (PeerResource) ((Feature.Part) local().node.peers()).routes().get(0);
         try {
-            return new PeerReply.Answered(peers.answers().answer(kind, withoutIgnoredQuestion(kind, request)));
+            return new PeerReply.Answered(peers.answers().answer(kind, request));
         } catch (MalformedMessageException malformed) {
             return new PeerReply.Failed(malformed.toString());
         }
@@ -352,20 +350,6 @@ public final class VirtualNode {
 
             last.close();
         }
-    }
-
-    /** Gives no answer to the questions with this prefix, like a release that lacks them. */
-    public void ignoreQuestions(String prefix) {
-        ignoredQuestions = prefix;
-    }
-
-    private byte[] withoutIgnoredQuestion(PeerRequest.Kind kind, byte[] request) {
-        String prefix = ignoredQuestions;
-        return prefix == null || kind != PeerRequest.Kind.INQUIRY
-                ? request
-                : new String(request, StandardCharsets.ISO_8859_1)
-                        .replace(prefix, "x".repeat(prefix.length()))
-                        .getBytes(StandardCharsets.ISO_8859_1);
     }
 
     /** Lets other nodes have the ports. This node must not start again. */

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** A version of Rollcall. The jars of earlier ones are in the folder that {@code -Dreleases} names. */
+/** A version of Rollcall. The jar of the last release is in the folder that {@code -Dreleases} names. */
 public enum RollcallJar {
     FIRST("703d07b"),
     SECOND("80f284d7"),
@@ -27,7 +27,7 @@ public enum RollcallJar {
     FIFTH("82508503"),
     SIXTH("9d7bd99d"),
     SEVENTH("99e78bdc"),
-    /** The last release. Only tests with {@code @LongRun} may use the jars of earlier releases. */
+    /** The last release. Of earlier ones, tests have only the recorded data. */
     LAST("29e053fa"),
     CURRENT("");
 

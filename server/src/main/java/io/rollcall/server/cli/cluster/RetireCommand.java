@@ -37,9 +37,7 @@ public final class RetireCommand extends NodeCommand {
         String name = InstanceClient.app(app);
         NodeClient node = at.connect(console);
         VerdictDocument.Retired retired = node.as(
-                VerdictDocument.Retired.class,
-                node.askOrAdvise(
-                        "POST", NodeClient.path("applications", name, "retire"), "register an instance and cancel it"));
+                VerdictDocument.Retired.class, node.ask("POST", NodeClient.path("applications", name, "retire")));
         if (json.isWanted()) {
             console.printJson(retired);
         } else {

@@ -8,12 +8,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * Judges each running node, and compares what they say about their cluster.
- *
- * @param earlier the nodes whose release does not report addresses
- */
-record ClusterCheck(List<RunningNode> nodes, List<AddressesDocument> addresses, List<String> earlier) implements Check {
+/** Judges each running node, and compares what they say about their cluster. */
+record ClusterCheck(List<RunningNode> nodes, List<AddressesDocument> addresses) implements Check {
     @Override
     public List<Finding> run() {
         Set<Finding> found = new LinkedHashSet<>(new IsolationCheck(nodes).run());
@@ -31,7 +27,7 @@ record ClusterCheck(List<RunningNode> nodes, List<AddressesDocument> addresses, 
         found.removeAll(settings.repeated());
         found.addAll(settings.run());
         found.addAll(new CoverageCheck(nodes).run());
-        found.addAll(AddressFindings.of(addresses, earlier));
+        found.addAll(AddressFindings.of(addresses));
         if (!nodes.isEmpty() && found.stream().noneMatch(Finding::isProblem)) {
             found.add(Finding.ok("The nodes that were asked know of no problem: " + nodes.size() + "."));
         }

@@ -101,7 +101,6 @@ public final class DoctorCommand extends SettingsCommand {
         List<RunningNode> reports = new ArrayList<>();
         List<ClockReading> clocks = new ArrayList<>();
         List<AddressesDocument> addresses = new ArrayList<>();
-        List<String> earlier = new ArrayList<>();
         List<VerdictDocument> inTrouble = new ArrayList<>();
         Set<Finding> maintenance = new LinkedHashSet<>();
         SortedMap<String, NodeClient> ready = new TreeMap<>();
@@ -110,8 +109,7 @@ public final class DoctorCommand extends SettingsCommand {
             try {
                 RunningNode running = RunningNode.ask(node);
                 reports.add(running);
-                node.findIfServed("addresses", AddressesDocument.class)
-                        .ifPresentOrElse(addresses::add, () -> earlier.add(running.name()));
+                node.findIfServed("addresses", AddressesDocument.class).ifPresent(addresses::add);
                 node.findIfServed("verdicts/trouble", VerdictDocument.Listing.class)
                         .ifPresent(listing -> inTrouble.addAll(listing.applications()));
                 MaintenanceNotes rules = MaintenanceNotes.ofAllNamespaces(node);
@@ -128,7 +126,7 @@ public final class DoctorCommand extends SettingsCommand {
                 unanswered.accept(failed.getMessage());
             }
         }
-        found.addAll(doctor.examineNodes(new ClusterCheck(reports, addresses, earlier), clocks));
+        found.addAll(doctor.examineNodes(new ClusterCheck(reports, addresses), clocks));
         found.addAll(new ListCheck(ready, console::sleep).run());
         found.addAll(new ApplicationCheck(inTrouble).run());
         found.addAll(maintenance);

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /**
  * Compares the shared settings of running nodes. It also finds differences between nodes that do not reach each other.
  *
- * @param addresses the answers that show {@code addresses.allow} at nodes up to release 7
+ * @param addresses the answers that show {@code addresses.allow} to a caller who may not read all namespaces
  */
 record SettingsCheck(List<RunningNode> nodes, List<AddressesDocument> addresses) implements Check {
     /** A difference in these lets a client pass a guard, and scripts depend on the exit code for it. */
@@ -35,16 +35,6 @@ record SettingsCheck(List<RunningNode> nodes, List<AddressesDocument> addresses)
                     PROBLEMS.contains(each.setting())
                             ? Finding.problem(each.withDetail(), each.remedy())
                             : Finding.note(each.withDetail(), each.remedy()));
-        }
-        List<String> older = nodes.stream()
-                .filter(node -> node.cluster().release() == null)
-                .map(RunningNode::name)
-                .toList();
-        if (!older.isEmpty() && nodes.size() > 1) {
-            found.add(Finding.note(
-                    "Most settings were not compared with these nodes, because their release does not report them: "
-                            + String.join(", ", older) + ".",
-                    "Compare the output of rollcall config at each node."));
         }
         return found;
     }
@@ -70,7 +60,7 @@ record SettingsCheck(List<RunningNode> nodes, List<AddressesDocument> addresses)
         return SettingDifferences.of(byNode);
     }
 
-    /** Returns what a node shows of its settings to every reader, and in every release. */
+    /** Returns what a node shows of its settings to every reader. */
     private Map<String, SharedValue> fromOtherFields(RunningNode node) {
         Map<String, SharedValue> values = new TreeMap<>();
         Optional<ClusterDocument.Access> access =

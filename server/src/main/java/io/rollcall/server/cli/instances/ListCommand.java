@@ -73,20 +73,17 @@ public final class ListCommand extends NodeCommand {
      */
     private int showAll(NodeClient node, boolean showsVerdicts, Console console) {
         JsonNode found = node.ask("GET", "applications");
-        Optional<List<VerdictDocument>> served =
-                node.findIfServed("verdicts", VerdictDocument.Listing.class).map(VerdictDocument.Listing::applications);
+        List<VerdictDocument> verdicts =
+                node.get("verdicts", VerdictDocument.Listing.class).applications();
         if (json.isWanted()) {
-            console.printJson(served.map(all -> with(found, "verdicts", all)).orElse(found));
+            console.printJson(with(found, "verdicts", verdicts));
             return 0;
         }
-        List<VerdictDocument> verdicts = served.orElse(List.of());
         new ApplicationTable(node, node.as(OverviewDocument.class, found), verdicts)
                 .print(showsVerdicts, console.out());
         MaintenanceNotes.of(node).warn(console);
         if (!showsVerdicts) {
             verdicts.forEach(verdict -> warnOfTrouble(verdict, console));
-        } else if (served.isEmpty()) {
-            console.err().println("rollcall: the node gives no verdicts; it may run an earlier release");
         }
         return 0;
     }

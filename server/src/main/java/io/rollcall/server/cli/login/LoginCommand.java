@@ -70,12 +70,9 @@ public final class LoginCommand implements Subcommand {
         try {
             url = nodes.get(ROUTE, SignInDocuments.Provider.class).url();
         } catch (CommandFailedException failed) {
-            // An older node without this route may answer 401 before it would answer 404.
-            boolean lacksRoute =
-                    failed.problem() == ProblemCode.NO_SUCH_PATH || failed.problem() == ProblemCode.CREDENTIALS_NEEDED;
-            throw lacksRoute
-                    ? failed.withMessage(nodes
-                            + " runs a release without sign-in, or its URL is wrong; name an upgraded node with --at")
+            // This route needs no login, but an unknown path does.
+            throw failed.problem() == ProblemCode.CREDENTIALS_NEEDED
+                    ? failed.withMessage(nodes + " is no Rollcall node, or its URL is wrong; correct --at")
                     : failed;
         }
         // Accept only web URLs, because opening another scheme could start an arbitrary program.

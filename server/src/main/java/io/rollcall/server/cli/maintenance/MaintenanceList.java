@@ -19,9 +19,7 @@ final class MaintenanceList extends NodeCommand {
     @Override
     public int run(Console console) {
         NodeClient node = at.connect(console);
-        var all = node.as(
-                MaintenanceRuleDocument.Listing.class,
-                node.askOrAdvise("GET", "maintenance", "use rollcall ls, which names the drained hosts"));
+        var all = node.get("maintenance", MaintenanceRuleDocument.Listing.class);
         boolean isLimited = at.hasNamespace(console) || !node.namespace().isPublic();
         List<MaintenanceRuleDocument.Entry> rules = all.rules().stream()
                 .filter(entry -> !isLimited || MaintenanceNotes.appliesIn(entry.rule(), node.namespace()))

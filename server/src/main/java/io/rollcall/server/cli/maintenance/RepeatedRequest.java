@@ -69,6 +69,6 @@ record RepeatedRequest(NodeClient node, Console console, MaintenanceReport repor
     }
 
     private JsonNode send(RequestPath request) {
-        return node.orAdvise(() -> node.postForState(request.text()), "use rollcall drain and undrain");
+        return node.postForState(request.text());
     }
 }

@@ -31,7 +31,6 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -240,7 +239,6 @@ public record NodeClient(
     /** Returns the answer of the first node that gives one. */
     private <T> T first(Function<RegistryAddress, T> exchange) {
         SortedMap<Integer, String> failures = new TreeMap<>();
-        boolean allLackRoute = true;
         int start = answering.get() == NONE ? firstAlive() : answering.get();
         for (int tried = 0; tried < addresses.size(); tried++) {
             int index = (start + tried) % addresses.size();
@@ -253,11 +251,9 @@ public record NodeClient(
                     throw failed;
                 }
                 failures.put(index, failed.getMessage());
-                allLackRoute &= failed.problem() == ProblemCode.NO_SUCH_PATH;
             }
         }
-        throw new CommandFailedException(String.join("; ", failures.values()))
-                .withProblem(allLackRoute ? ProblemCode.NO_SUCH_PATH : ProblemCode.OTHER);
+        throw new CommandFailedException(String.join("; ", failures.values()));
     }
 
     /**
@@ -308,12 +304,7 @@ public record NodeClient(
         ProblemCode problem = answer.problem();
         boolean isUnknownPath = problem == ProblemCode.NO_SUCH_PATH;
         if (answer.status() / 100 != 2 && (!(json.has("detail") || json.has(STATE)) || isUnknownPath)) {
-            if (isUnknownPath && address.namespace().isPresent()) {
-                throw new CommandFailedException(
-                                address + " answers 404: is its URL right, and does its release have namespaces?")
-                        .withProblem(problem);
-            }
-            throw notRollcall(address, Integer.toString(answer.status())).withProblem(problem);
+            throw notRollcall(address, Integer.toString(answer.status()));
         }
         return new Answer(answer.status(), problem, json);
     }
@@ -322,25 +313,7 @@ public record NodeClient(
         return new CommandFailedException(address + " answers " + what + ": is it a Rollcall node, and its URL right?");
     }
 
-    /** Same as {@link #ask}, for a route that earlier releases lack. The failure then names the alternative. */
-    public JsonNode askOrAdvise(String method, String path, String alternative) {
-        return orAdvise(() -> ask(method, path), alternative);
-    }
-
-    /** Same as {@link #askOrAdvise}, for any request of this client. */
-    public JsonNode orAdvise(Supplier<JsonNode> request, String alternative) {
-        try {
-            return request.get();
-        } catch (CommandFailedException failed) {
-            throw failed.problem() == ProblemCode.NO_SUCH_PATH
-                    ? failed.withMessage(
-                            this + " runs an earlier release, or its URL is wrong; name an upgraded node with --at, or "
-                                    + alternative)
-                    : failed;
-        }
-    }
-
-    /** Asks for a document that earlier releases lack. Empty also if the node gives no answer. */
+    /** Asks for a document that a command can do without. Empty after 404 or without an answer, but a refusal throws. */
     public <T extends Record> Optional<T> findIfServed(String path, Class<T> type) {
         try {
             return find("GET", path).map(found -> as(type, found));

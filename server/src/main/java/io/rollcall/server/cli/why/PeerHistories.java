@@ -34,8 +34,8 @@ final class PeerHistories {
             if (found.isPresent()) {
                 found.get().notAsked().stream()
                         .filter(name -> !answered.containsKey(name))
-                        .forEach(name -> failures.add("node " + Words.printable(name)
-                                + " did not answer its peer, or has an earlier release; name it in --at"));
+                        .forEach(name -> failures.add(
+                                "node " + Words.printable(name) + " did not answer its peer; name it in --at"));
                 return found.get().peers().stream()
                         .filter(history -> !answered.containsKey(history.node()))
                         .toList();

@@ -37,7 +37,6 @@ public final class ClusterDrains {
     private final DrainExchange others;
     private final Stalls stalls;
 
-    private volatile List<String> olderPeers = List.of();
     private volatile BooleanSupplier hasStarted = () -> false;
 
     /** Confined to the thread that calls {@link #check}. */
@@ -64,7 +63,7 @@ public final class ClusterDrains {
         others = new DrainExchange(DrainTable.MAINTENANCE, "maintenance", shared, config, unsaved);
     }
 
-    /** Loads the files. Call it before the node listens, because peers take a node without an answer for an older one. */
+    /** Loads the files. Call it before the node listens, so that it can answer its peers. */
     public void load() {
         hosts.load();
         others.load();
@@ -110,11 +109,7 @@ public final class ClusterDrains {
     /** Always exchanges both tables, so that of two concurrent writers at least one sees the other's rule. */
     private CompletableFuture<List<String>> exchange(List<LastingDrain> changed) {
         return hosts.exchange(changed).thenCombine(others.exchange(changed), (ofHosts, ofOthers) -> {
-            olderPeers = ofOthers.withoutAnswer();
             Set<String> missing = new TreeSet<>(ofOthers.missing());
-            if (changed.stream().allMatch(row -> row.isEnd() || row.target().isWholeHost())) {
-                ofOthers.withoutAnswer().forEach(missing::remove);
-            }
             missing.addAll(ofHosts.missing());
             return List.copyOf(missing);
         });
@@ -142,10 +137,5 @@ public final class ClusterDrains {
     /** Whether the last write of a file has failed. */
     public boolean isUnsaved() {
         return hosts.isUnsaved() || others.isUnsaved();
-    }
-
-    /** The peers whose release knows only the rules for whole hosts, as of the last exchange. */
-    public List<String> olderPeers() {
-        return olderPeers;
     }
 }

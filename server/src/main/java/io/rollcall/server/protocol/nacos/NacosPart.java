@@ -31,7 +31,6 @@ import io.rollcall.server.protocol.nacos.http.ProbeResource;
 import io.rollcall.server.protocol.nacos.http.ServiceListResource;
 import io.rollcall.server.protocol.nacos.http.ServiceResource;
 import io.rollcall.server.protocol.nacos.http.UdpPush;
-import io.rollcall.server.protocol.nacos.http.UnhealthyResource;
 import io.rollcall.server.protocol.nacos.http.UnservedResource;
 import io.rollcall.server.protocol.nacos.lease.ConnectionLeases;
 import io.rollcall.server.protocol.nacos.naming.ClientMemory;
@@ -68,7 +67,6 @@ public final class NacosPart implements Feature.Part {
     /** Apart from the pushes, so that no renewal waits for one. */
     private final Loop leaseLoop;
 
-    private final UnhealthyResource unhealthy;
     private final PushHub hub;
     private final ConnectionLeases leases;
     private final GrpcSessions sessions;
@@ -97,7 +95,6 @@ public final class NacosPart implements Feature.Part {
         ClientMemory memory = new ClientMemory(node.budget());
         Naming naming =
                 new Naming(node.registry(), node.reader(), environment.wall(), access == null ? null : access.audit());
-        unhealthy = new UnhealthyResource(node.reader());
         ServiceListings listings = new ServiceListings(node.reader(), environment.wall(), node.budget(), node.grace());
         Logins logins = new Logins(config, access);
         hub = new PushHub(config, listings, memory, node.core().watches(), node::mayBeRead, pushLoop);
@@ -138,11 +135,6 @@ public final class NacosPart implements Feature.Part {
                 new LoginResource(logins),
                 new NoConfigResource(noConfig, pushLoop, new Semaphore(config.get(Keys.LIMIT_QUEUE))),
                 new ProblemMapper());
-    }
-
-    @Override
-    public List<?> routes() {
-        return List.of(unhealthy);
     }
 
     @Override

@@ -25,9 +25,6 @@ public final class PeerHeaders {
     /** Name and incarnation of the sender. */
     public static final String NODE = "X-Rollcall-Node";
 
-    /** Release 7 refuses a peer whose answer to a hello lacks this header. */
-    static final String VALUES = "X-Rollcall-Values";
-
     /** In the answer to a hello: the number of the node's release. Releases 1 to 5 do not send it. */
     static final String RELEASE = "X-Rollcall-Release";
 
@@ -48,7 +45,7 @@ public final class PeerHeaders {
 
     /** Returns the headers of the answer to an accepted hello. */
     static Map<String, String> welcome(String credentials) {
-        return Map.of(AUTHENTICATION_INFO, credentials, VALUES, "true", RELEASE, Integer.toString(Releases.CURRENT));
+        return Map.of(AUTHENTICATION_INFO, credentials, RELEASE, Integer.toString(Releases.CURRENT));
     }
 
     /** Returns 0 if the header {@link #RELEASE} is missing or invalid. */

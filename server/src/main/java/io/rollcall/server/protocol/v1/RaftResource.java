@@ -140,7 +140,6 @@ public record RaftResource(PersistentEntries entries) {
                 return new Problem(ProblemCode.MEMBERSHIP_REFUSED, refused.why()).response();
             }
             if (changed instanceof MembershipResult.CatchingUp) {
-                // Keep this wording, because the commands of earlier releases recognize the answer by it.
                 String why = "the new member is still catching up, and is added when it has; repeat the request to"
                         + " wait for it";
                 return new Problem(ProblemCode.MEMBER_CATCHING_UP, why).response();

@@ -27,7 +27,7 @@ public final class ActiveDrains {
     private volatile TargetIndex index = TargetIndex.EMPTY;
     private long lastActivation;
 
-    /** A hash of the targets of {@link DrainTable#MAINTENANCE}; 0 without any, as at a node of release 7. */
+    /** A hash of the targets of {@link DrainTable#MAINTENANCE}; 0 without any. */
     private long targetDigest;
 
     private long publishedDigest;
@@ -74,7 +74,7 @@ public final class ActiveDrains {
         activations.replaceAll((target, number) -> 0L);
     }
 
-    /** Watchers that resume with another digest get a snapshot. {@code hostDigest} is its part that release 7 has too. */
+    /** Watchers that resume with another digest get a snapshot. {@code hostDigest} is the part of the rules for hosts. */
     void replace(Map<RuleTarget, LastingDrain> next, long hostDigest, long now) {
         List<RuleTarget> begun = missing(next, rules);
         List<RuleTarget> ended = missing(rules, next);

@@ -2,7 +2,7 @@ package io.rollcall.server.registry.drains;
 
 import java.time.Duration;
 
-/** The two tables of rules. Each has its own file and its own question between peers, because release 7 knows only one. */
+/** The two tables of rules. Each has its own file and its own question between peers, as release 8 expects. */
 public enum DrainTable {
     /** The rules that name only a host. */
     HOSTS(30),

@@ -145,7 +145,7 @@ public final class LastingDrains {
         return written;
     }
 
-    /** The equal stamp ties a host's baseline to its rule, which a node of release 7 may replace alone. */
+    /** The equal stamp ties a host's baseline to its rule, which release 8's {@code drain --lasting} may write alone. */
     private List<LastingDrain> rowsOf(LastingDrain rule, Baseline baseline) {
         RuleTarget target = rule.target();
         LastingDrain noted = rule.with(rule.stamp(), new LastingDrain.Notes(baseline.within(target), 0));

@@ -184,8 +184,7 @@ public final class DeliveryTracker {
     }
 
     /**
-     * Counts the watchers that have confirmed the change, by node. The peers are asked in a separate question, because
-     * release 7 would reject a {@link Watching} with an additional field.
+     * Counts the watchers that have confirmed the change, by node. A {@link Watching} lacks that number.
      */
     private void countConfirmed(
             DeliveryQuery query, Map<String, Optional<Watching>> peers, Consumer<Map<String, Integer>> whenCounted) {

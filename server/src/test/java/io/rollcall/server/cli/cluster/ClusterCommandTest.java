@@ -101,17 +101,4 @@ class ClusterCommandTest {
                     .containsPattern("(?m)^c .* not a peer$");
         }
     }
-
-    @Test
-    void the_release_of_a_peer_follows_its_upgrade_and_its_rollback() {
-        try (VirtualCluster nodes = new VirtualCluster(folder, 2)) {
-            nodes.exchangeMessagesOf(7).start();
-            nodes.exchangeMessagesOf(Releases.CURRENT).time.pass(Duration.ofSeconds(2));
-            assertThat(cluster(nodes.node("a")).lines()).contains("Release " + Releases.CURRENT + ": a, b");
-
-            nodes.exchangeMessagesOf(7).time.pass(Duration.ofSeconds(2));
-            assertThat(cluster(nodes.node("a")).lines())
-                    .contains("Release 7: b", "Release " + Releases.CURRENT + ": a");
-        }
-    }
 }

@@ -23,7 +23,7 @@ class ClusterCheckTest {
     }
 
     private static List<String> findings(RunningNode... nodes) {
-        return new ClusterCheck(List.of(nodes), List.of(), List.of())
+        return new ClusterCheck(List.of(nodes), List.of())
                 .run().stream().map(Finding::what).toList();
     }
 
@@ -54,6 +54,6 @@ class ClusterCheckTest {
 
     @Test
     void without_an_answer_of_any_node_nothing_is_ok() {
-        assertThat(new ClusterCheck(List.of(), List.of(), List.of()).run()).isEmpty();
+        assertThat(new ClusterCheck(List.of(), List.of()).run()).isEmpty();
     }
 }

@@ -204,8 +204,6 @@ class ExportTest {
                 .hasSize(20)
                 .filteredOn(NacosInstance::healthy)
                 .hasSize(11);
-        assertThat(source.json("/api/v1/nacos/unhealthy").path("SHOP")).hasSize(9);
-        assertThat(source.json("/ns/other/api/v1/nacos/unhealthy")).isEmpty();
 
         try (RunningExport export = follow()) {
             export.passUntil(() -> assertThat(list(target, "shop"))

@@ -104,7 +104,7 @@ class RepeatedRequestTest {
         "404, NO_SUCH_INSTANCE, 1, the cause",
         "409, LAST_INSTANCE, 1, the cause",
         "507, DISK_FULL, 1, the cause",
-        "404, NO_SUCH_PATH, 2, 'name an upgraded node with --at, or use rollcall drain'"
+        "404, NO_SUCH_PATH, 2, 'is it a Rollcall node'"
     })
     void a_refusal_ends_the_command_at_once(int status, String code, int exitCode, String says) {
         script(answer(status, "'code':'" + code + "','detail':'the cause'"), DONE);

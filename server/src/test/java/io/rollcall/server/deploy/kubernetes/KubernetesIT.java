@@ -124,7 +124,7 @@ class KubernetesIT {
     @Timeout(value = 1, unit = TimeUnit.HOURS)
     void startCluster() throws IOException {
         Path last = Needs.file(
-                Path.of(RollcallJar.LAST.file().toString().replaceFirst("jar$", "tar.gz")), ".ci/build-releases last");
+                Path.of(RollcallJar.LAST.file().toString().replaceFirst("jar$", "tar.gz")), ".ci/build-releases");
         Path current = ReleaseArchive.newest();
         cluster = new KubernetesCluster();
         cluster.awaitReady();

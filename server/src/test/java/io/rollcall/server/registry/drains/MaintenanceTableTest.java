@@ -73,7 +73,7 @@ class MaintenanceTableTest {
     }
 
     @Test
-    void a_host_rule_has_the_row_and_the_digest_of_release_7_which_may_replace_it() throws TableFullException {
+    void a_host_rule_has_its_released_row_and_digest_and_a_peer_may_replace_it() throws TableFullException {
         begin(HOST, "", 1);
         DrainRows hosts = rules.all(DrainTable.HOSTS);
         assertThat(hosts.text()).endsWith("\nweb-1 public 1 9223372036854775807  ");

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.server.process.RollcallJar;
 import io.rollcall.server.process.RollcallProcess;
 import io.rollcall.testkit.InstanceBody;
-import io.rollcall.testkit.LongRun;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestProcess;
 import java.io.File;
@@ -97,20 +96,7 @@ class JavaProgramsIT {
 
     @Test
     void it_runs_when_compiled_against_the_last_release() throws IOException {
-        assertRunsWhenCompiledAgainst(RollcallJar.LAST);
-    }
-
-    @LongRun
-    @ParameterizedTest
-    @EnumSource(
-            mode = EnumSource.Mode.EXCLUDE,
-            names = {"LAST", "CURRENT"})
-    void it_runs_when_compiled_against_an_older_release(RollcallJar release) throws IOException {
-        assertRunsWhenCompiledAgainst(release);
-    }
-
-    private void assertRunsWhenCompiledAgainst(RollcallJar release) throws IOException {
-        compile("-proc:none", "-cp", release.file().toString(), example(""));
+        compile("-proc:none", "-cp", RollcallJar.LAST.file().toString(), example(""));
 
         assertExampleRuns("-cp", path(CLASS_PATH, folder.toString()), "Shop");
     }

@@ -23,7 +23,7 @@ public final class ReceivedProblem {
     /**
      * Returns {@link ProblemCode#OTHER} for an unknown code, and for the answer of another program.
      *
-     * @param answer a problem document, or the plain text with which an older node refuses a Eureka list
+     * @param answer a problem document, or an error of the Nacos port
      */
     public static ProblemCode codeOf(byte[] answer) {
         if (answer.length > MAX_BYTES) {
@@ -38,17 +38,14 @@ public final class ReceivedProblem {
                     .orElse(ProblemCode.OTHER);
         }
         String body = new String(answer, StandardCharsets.UTF_8);
-        // Nacos errors and earlier releases have no code. Keep these strings even if today's messages change.
+        // The errors of the Nacos port have no code, so keep these strings in their messages.
         if (body.contains("this port speaks TLS: ")) {
             return ProblemCode.TLS_REQUIRED;
         }
         if (body.contains("addresses.allow permits only")) {
             return ProblemCode.ADDRESS_NOT_ALLOWED;
         }
-        if (body.contains("the new member is still catching up")) {
-            return ProblemCode.MEMBER_CATCHING_UP;
-        }
-        return "Not Found".equals(fields.get("title")) ? ProblemCode.NO_SUCH_PATH : ProblemCode.OTHER;
+        return ProblemCode.OTHER;
     }
 
     /** Returns the text fields of a JSON object, and none for any other body. */

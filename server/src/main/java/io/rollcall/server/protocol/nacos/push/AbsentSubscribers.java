@@ -129,9 +129,8 @@ public final class AbsentSubscribers {
 
     private synchronized void answered(PeerAnswers<State> answers) {
         isAsking = false;
-        // A starting peer makes each drain wait for its own new connections. Release 7 does not.
-        mayReconnectAtPeer = answers.byNode().containsValue(State.RECONNECTING)
-                || !answers.withoutAnswer().isEmpty();
+        // A starting peer makes each drain wait for its own new connections.
+        mayReconnectAtPeer = answers.byNode().containsValue(State.RECONNECTING);
         mayPeerHaveForgotten = answers.byNode().containsValue(State.STARTING)
                 || !answers.missing().isEmpty();
     }

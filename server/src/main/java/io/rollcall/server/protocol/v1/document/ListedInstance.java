@@ -10,12 +10,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * An instance with its lease, in the list of its application.
  *
- * @param registeredAt null at nodes of the first release
  * @param renewedSecondsAgo null for a persistent entry and for the copy of a remote, like {@code leaseSecondsLeft}
  * @param vouchedBy the other node that keeps the lease
  * @param checkProblem why the health check that a persistent entry asks for cannot run
  * @param held whether the instance seems dead, but stays listed
- * @param holdReason the name of a {@code HoldReason}; null unless it is held, and before release 8
+ * @param holdReason the name of a {@code HoldReason}; null unless it is held
  * @param skipped whether it is held, and gets no calls
  * @param remembered whether the instance comes from a last list, and its client has not returned since the restart.
  *     {@code renewedSecondsAgo} then counts from the restart, and the instance goes after {@code leaseSecondsLeft}
@@ -30,7 +29,7 @@ public record ListedInstance(
         @Nullable Integer port,
         @Nullable Integer securePort,
         String mode,
-        @Nullable String registeredAt,
+        String registeredAt,
         @Nullable Long renewedSecondsAgo,
         @Nullable Long leaseSecondsLeft,
         @Nullable String vouchedBy,
@@ -47,11 +46,6 @@ public record ListedInstance(
 
     /** The text that replaces the status of a skipped instance. */
     public static final String SKIPPED = "held, gets no calls";
-
-    /** Earlier releases send no {@code values}. */
-    public ListedInstance {
-        values = Objects.requireNonNullElse(values, List.of());
-    }
 
     /**
      * A metadata entry that an operator has set. The weight has the name {@code rollcall.weight}.

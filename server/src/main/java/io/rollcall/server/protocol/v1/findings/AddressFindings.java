@@ -21,8 +21,8 @@ public final class AddressFindings {
 
     private AddressFindings() {}
 
-    /** Applies all rules. {@code earlier} names the nodes whose release does not know the setting. */
-    public static List<Finding> of(List<AddressesDocument> nodes, List<String> earlier) {
+    /** Applies all rules. */
+    public static List<Finding> of(List<AddressesDocument> nodes) {
         if (nodes.isEmpty()) {
             return List.of();
         }
@@ -39,7 +39,7 @@ public final class AddressFindings {
                 .max(Comparator.comparingInt(AddressesDocument::outsideCount))
                 .ifPresent(node -> found.add(outside(node)));
         found.addAll(
-                ofSetting(nodes.stream().filter(node -> node.allow() != null).toList(), earlier));
+                ofSetting(nodes.stream().filter(node -> node.allow() != null).toList()));
         return found;
     }
 
@@ -86,14 +86,8 @@ public final class AddressFindings {
                         + " the instance: rollcall cancel APP ID");
     }
 
-    private static List<Finding> ofSetting(List<AddressesDocument> nodes, List<String> earlier) {
+    private static List<Finding> ofSetting(List<AddressesDocument> nodes) {
         List<Finding> found = new ArrayList<>();
-        if (!earlier.isEmpty() && nodes.stream().anyMatch(AddressFindings::hasRules)) {
-            found.add(Finding.note(
-                    "The release of node " + String.join(" and ", earlier)
-                            + " has no setting 'addresses.allow', so every address can register there.",
-                    "Upgrade that node, and give it the setting."));
-        }
         nodes.stream()
                 .flatMap(node -> node.unmatched().stream())
                 .distinct()
@@ -101,10 +95,6 @@ public final class AddressFindings {
                         "The rule for " + pattern + " in 'addresses.allow' matches no namespace that has instances.",
                         "Check its spelling: rollcall namespaces")));
         return found;
-    }
-
-    private static boolean hasRules(AddressesDocument node) {
-        return !"".equals(node.allow());
     }
 
     private static String name(Listed listed) {

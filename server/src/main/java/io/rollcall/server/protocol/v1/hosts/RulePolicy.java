@@ -85,23 +85,13 @@ public record RulePolicy(NodeContext node) {
             return Optional.of(
                     "the servers of eureka-peers know no maintenance rules, and share the namespace public; use rollcall drain APP ID");
         }
-        return olderPeers(targets)
-                .findFirst()
-                .map(
-                        peer -> "node " + peer
-                                + " runs a release that knows only rules for a whole host; upgrade it, name only a host, or use a plain drain");
+        return Optional.empty();
     }
 
     /** A Eureka server that copies the status of a covered instance would send it back as an override. */
     private boolean meetsEurekaPeers(List<RuleTarget> targets) {
         return !node.config().get(Keys.EUREKA_PEERS).isEmpty()
                 && targets.stream().anyMatch(target -> target.covers(Namespace.PUBLIC));
-    }
-
-    private Stream<String> olderPeers(List<RuleTarget> targets) {
-        return targets.stream().allMatch(RuleTarget::isWholeHost)
-                ? Stream.empty()
-                : node.drains().olderPeers().stream();
     }
 
     public List<String> warnings(String host, LastingDrains.Terms terms) {
@@ -147,11 +137,6 @@ public record RulePolicy(NodeContext node) {
             problems.add("Node " + node.config().get(Keys.NAME)
                     + " cannot save the maintenance rules; see its log, and check data-dir");
         }
-        olderPeers(targets)
-                .forEach(
-                        peer -> problems.add(
-                                "Node " + peer
-                                        + " runs a release that applies only rules for a whole host; upgrade it, or drain the instances of the other rules"));
         if (meetsEurekaPeers(targets)) {
             problems.add(
                     "The servers of eureka-peers know no maintenance rules; drain the instances, and then end the rules");

@@ -106,12 +106,9 @@ final class OffOperation implements Coordinator.Operation {
                         .collect(Collectors.toSet()));
     }
 
-    /** Leaves out the checks of older nodes, which cannot say when an entry has passed. */
     private Stream<InstanceKey> checkedEntries(Selection selection) {
-        Predicate<CheckState> runs = check -> check.standing() == CheckState.Standing.CHECKED
-                || (check.standing() == CheckState.Standing.ELSEWHERE
-                        && coordinator.node.drains().olderPeers().stream()
-                                .noneMatch(peer -> peer.equals(check.node())));
+        Predicate<CheckState> runs = check ->
+                check.standing() == CheckState.Standing.CHECKED || check.standing() == CheckState.Standing.ELSEWHERE;
         return request.has(Flag.NO_RESTART)
                 ? Stream.empty()
                 : selection.matches().stream()

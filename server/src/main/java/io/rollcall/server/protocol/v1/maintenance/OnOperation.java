@@ -268,7 +268,6 @@ final class OnOperation implements Coordinator.Operation {
             List<String> unconfirmed, PeerAnswers<NodeSurvey.Said> answers, RuleTimers timers) {
         ClusterDrains drains = coordinator.node.drains();
         Set<String> nodes = new TreeSet<>(drains.withoutDead(answers.missing()));
-        drains.olderPeers().forEach(nodes::remove);
         nodes.addAll(unconfirmed);
         answers.byNode().forEach((node, said) -> {
             timers.note(node, said.activations());

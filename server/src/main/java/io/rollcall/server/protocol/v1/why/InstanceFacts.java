@@ -110,11 +110,6 @@ public record InstanceFacts(InstanceDocument document, ListedInstance listed) {
     }
 
     private Instant registeredAt() {
-        // Nodes of the first release have it only in Eureka's form.
-        return listed.registeredAt() != null
-                ? Instant.parse(listed.registeredAt())
-                : Instant.ofEpochMilli(document.instance()
-                        .at("/leaseInfo/registrationTimestamp")
-                        .asLong());
+        return Instant.parse(listed.registeredAt());
     }
 }

@@ -47,7 +47,6 @@ class ProblemCodeTest {
             TLS_REQUIRED        | {"code":10001,"message":"this port speaks TLS: turn it on in the client"}
             ADDRESS_NOT_ALLOWED | {"title":"Not allowed","detail":"addresses.allow permits only 10.0.0.0/8"}
             OTHER               | {"title":"Not allowed","detail":"this needs the role operate"}
-            NO_SUCH_PATH        | {"title":"Not Found","status":404}
             OTHER               | {"title":"Not Found","code":"OF_A_LATER_RELEASE"}
             OTHER               | {"code":403,"data":{"code":"TLS_REQUIRED"}}
             OTHER               | <html>Forbidden</html>

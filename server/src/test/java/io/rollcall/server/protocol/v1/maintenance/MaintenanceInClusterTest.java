@@ -217,23 +217,6 @@ class MaintenanceInClusterTest {
     }
 
     @Test
-    void beside_an_older_peer_only_host_rules_begin_but_all_rules_end() {
-        assertThat(at("a", ON + " delay=0s")).startsWith("DONE");
-        cluster.member("c").ignoreQuestions("maintenance");
-
-        assertThat(at("a", ON)).startsWith("NO_MAINTENANCE: node c");
-        assertThat(cluster.node("a").node.drains().olderPeers()).containsExactly("c");
-        assertThat(cluster.node("a")
-                        .json("/api/v1/maintenance")
-                        .path("problems")
-                        .toString())
-                .contains("Node c");
-        assertThat(at("a", OFF + " no-restart")).startsWith("DONE");
-        assertWholeDelay("a", "on host=web-1");
-        assertAllOffer("2");
-    }
-
-    @Test
     void only_a_node_that_reaches_all_peers_ends_the_rule_of_a_missing_id() throws TableFullException {
         LastingDrains rules = cluster.node("a").registry.lastingDrains();
         long weekAgo = cluster.time.millis() - Duration.ofDays(7).toMillis();

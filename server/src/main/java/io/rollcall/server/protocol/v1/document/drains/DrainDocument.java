@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * The answer to a drain request: the clients of each node, and how many still lack the change.
  *
- * @param watchers the sum of {@code confirmed} and {@code sent}, which nodes of earlier releases do not report
+ * @param watchers the sum of {@code confirmed} and {@code sent}
  */
 public record DrainDocument(
         @JsonProperty(required = true) boolean complete,
