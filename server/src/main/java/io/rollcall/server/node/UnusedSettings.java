@@ -4,7 +4,6 @@ import io.rollcall.server.cluster.settings.IneffectiveSetting;
 import io.rollcall.server.cluster.settings.IneffectiveSetting.Cause;
 import io.rollcall.server.feature.Feature;
 import io.rollcall.server.platform.config.Config;
-import io.rollcall.server.platform.config.IgnoredVariable;
 import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.registry.crashes.CrashDetector;
@@ -43,7 +42,7 @@ public record UnusedSettings(Config config) {
             new Rule("eureka-peers-(certificates-file|delay)", isGiven(Keys.EUREKA_PEERS), "there are no eureka-peers"),
             new Rule("raft\\.(tls-.*|election-timeout)", HAS_MEMBERS, "there are no raft.members"),
             new Rule(
-                    "persistent\\.applications|raft\\.(cluster|least-disk-mib|snapshot-entries)|health\\.(checks|parallel)",
+                    "raft\\.(cluster|least-disk-mib|snapshot-entries)|health\\.(checks|parallel)",
                     HAS_MEMBERS.or(HAS_PEERS.negate()),
                     "a node with peers stores persistent entries only if there are raft.members"),
             new Rule(
@@ -84,18 +83,9 @@ public record UnusedSettings(Config config) {
         return found;
     }
 
-    /** Returns the ignored variables, the ignored parts of the file, and the mistaken patterns. */
+    /** Returns the ignored parts of the file. */
     public List<IneffectiveSetting> ignored() {
         List<IneffectiveSetting> found = new ArrayList<>();
-        for (IgnoredVariable variable : config.ignoredVariables()) {
-            Key<?> meant = variable.meant();
-            found.add(new IneffectiveSetting(
-                    Cause.IGNORED,
-                    meant == null ? "" : meant.name(),
-                    atNode() + variable.warning() + ".",
-                    "",
-                    "Correct or remove the variable, and restart the node."));
-        }
         for (String warning : config.fileWarnings()) {
             found.add(new IneffectiveSetting(
                     Cause.IGNORED,
@@ -104,16 +94,6 @@ public record UnusedSettings(Config config) {
                     "The warning is: " + warning + ".",
                     "Correct the file, and restart the node."));
         }
-        config.mistakenPatterns().forEach((key, mistakes) -> {
-            if (!mistakes.isEmpty()) {
-                found.add(new IneffectiveSetting(
-                        Cause.IGNORED,
-                        key.name(),
-                        atNode() + "the setting '" + key.name() + "' has a pattern that probably never applies.",
-                        "There, " + mistakes.get(0) + ".",
-                        "Correct the pattern at every node, and restart them one at a time."));
-            }
-        });
         return found;
     }
 

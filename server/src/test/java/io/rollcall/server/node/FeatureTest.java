@@ -9,7 +9,6 @@ import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.config.Key;
-import io.rollcall.server.platform.config.KeyTable;
 import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.server.platform.http.HttpServer;
 import io.rollcall.server.platform.http.route.RoutePolicy;
@@ -181,15 +180,5 @@ class FeatureTest {
 
         assertThat(variables).isNotEmpty();
         assertThat(Features.on(Features.ALL, config)).isEqualTo(Features.on(Features.ALL, Features.config(Map.of())));
-    }
-
-    @Test
-    void a_new_key_in_an_old_group_ignores_a_foreign_value_too() {
-        Key<Integer> limit = Key.number("limits.echoes", 3, 1, 9, "Echoes.");
-        Map<String, String> variables = Map.of("ROLLCALL_LIMITS_ECHOES", "many");
-
-        Config config = Config.resolve(KeyTable.CORE.with(List.of(limit)), Optional.empty(), variables, Map.of());
-
-        assertThat(config.get(limit)).isEqualTo(3);
     }
 }

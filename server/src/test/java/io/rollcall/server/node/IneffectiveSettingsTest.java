@@ -144,7 +144,6 @@ class IneffectiveSettingsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "outages.required=prod=ORDERS|Write NAMESPACE/APP, as in PROD/ORDERS",
                 "fallback-except-persistent=true|there is neither a fallback nor a remote",
                 "dns.ttl=5s|dns.port does not turn it on"
             })

@@ -87,23 +87,7 @@ public final class AccessOptions {
         return words;
     }
 
-    /**
-     * Reads the client certificate. Unusable files cause only a warning if environment variables name them, because
-     * earlier releases ignored these variables.
-     */
     private Optional<IdentityFiles> identity(Console console) {
-        try {
-            return readIdentity(console);
-        } catch (CommandFailedException | InvalidConfigException unusable) {
-            if (keyFile != null || certificatesFile != null) {
-                throw unusable;
-            }
-            console.err().println("rollcall: " + unusable.getMessage() + "; this command sends no certificate");
-            return Optional.empty();
-        }
-    }
-
-    private Optional<IdentityFiles> readIdentity(Console console) {
         Optional<OptionValue> key = OptionValue.of(keyFile, CommandVariable.KEY_FILE, console);
         Optional<OptionValue> chain = OptionValue.of(certificatesFile, CommandVariable.CERTIFICATES_FILE, console);
         if (key.isEmpty() && chain.isEmpty()) {

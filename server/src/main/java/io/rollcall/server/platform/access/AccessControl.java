@@ -46,14 +46,6 @@ public record AccessControl(
             @Nullable TokenVerifier verifier) {
         AccessFile first = read(file);
         Set<String> sources = sources(config);
-        String variable = Keys.ISSUERS.environmentName();
-        if (config.ignoredVariables().stream()
-                        .anyMatch(ignored -> ignored.name().equals(variable))
-                && !first.unknownSources(file, sources).isEmpty()) {
-            // A rollout would otherwise succeed, and lock out all clients with tokens.
-            throw new InvalidConfigException("access.file needs the issuers of the invalid environment variable "
-                    + variable + "; rollcall config says why it is invalid");
-        }
         Loop loop = environment.loop("access-file");
         ProofLogins proofs = new ProofLogins(first, verifier, environment.wall(), loop, budget);
         LoginTokens tokens = new LoginTokens(config, environment.wall(), environment.random());

@@ -12,16 +12,13 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +34,6 @@ public final class Config {
 
     private final Map<Key<?>, Value> settings;
     private final SettingSources sources;
-    private final List<IgnoredVariable> ignoredVariables;
     private @Nullable InetAddress bindAddress;
 
     /**
@@ -47,16 +43,13 @@ public final class Config {
      */
     public record Value(String text, Object value, String source) {}
 
-    private Config(SettingSources sources, Map<Key<?>, Value> settings, List<IgnoredVariable> conflicting) {
+    private Config(SettingSources sources, Map<Key<?>, Value> settings) {
         this.sources = sources;
         this.settings = settings;
-        this.ignoredVariables =
-                Stream.concat(sources.ignored().stream(), conflicting.stream()).toList();
     }
 
     /**
-     * Reads all sources and applies their precedence. Logs a warning for each part that is ignored, and for each value
-     * that stays as the first release read it.
+     * Reads all sources and applies their precedence. Logs a warning for each part that is ignored.
      *
      * @param flags values from the command line, by key name
      * @throws InvalidConfigException if a key is unknown or a value is not allowed
@@ -74,67 +67,14 @@ public final class Config {
             Map<String, String> flags,
             Consumer<Config> checks) {
         SettingSources sources = new SettingSources(keys, file, environment, flags);
-        Config given = new Config(sources, sources.values(List.of(), log::warn, log::info), List.of());
-        given.requireGuards();
-        Config config;
-        try {
-            config = given.checked(checks);
-        } catch (InvalidConfigException wrong) {
-            config = given.withoutConflictingVariables(checks).orElseThrow(() -> wrong);
-        }
+        Config config = new Config(sources, sources.values(log::warn, log::info));
+        config.requireConsistent();
+        checks.accept(config);
         config.logWarnings();
         return config;
     }
 
-    /** Throws if an ignored variable should have set a guard. A node would then allow more than its operator meant. */
-    private void requireGuards() {
-        for (IgnoredVariable variable : ignoredVariables) {
-            Key<?> meant = variable.meant();
-            if (meant != null && meant.isGuardIn().test(this) && !sources.overrides(meant)) {
-                throw new InvalidConfigException(variable.why());
-            }
-        }
-    }
-
-    /**
-     * Ignores each expanded variable that fails the checks and guards nothing, because earlier releases started with it.
-     * Empty if the checks fail without these variables too.
-     */
-    private Optional<Config> withoutConflictingVariables(Consumer<Config> checks) {
-        List<Key<?>> doubtful = sources.withExpandedVariables().stream()
-                .filter(key -> !key.isGuardIn().test(this))
-                .toList();
-        Set<Key<?>> without = new HashSet<>(doubtful);
-        List<IgnoredVariable> conflicting = new ArrayList<>();
-        if (doubtful.isEmpty() || errorWithout(without, checks).isPresent()) {
-            return Optional.empty();
-        }
-        for (Key<?> key : doubtful) {
-            without.remove(key);
-            errorWithout(without, checks).ifPresent(error -> {
-                without.add(key);
-                conflicting.add(new IgnoredVariable(key.environmentName(), key, error));
-            });
-        }
-        return Optional.of(new Config(sources, valuesWithout(without), conflicting));
-    }
-
-    private Optional<String> errorWithout(Set<Key<?>> variables, Consumer<Config> checks) {
-        try {
-            new Config(sources, valuesWithout(variables), List.of()).checked(checks);
-            return Optional.empty();
-        } catch (InvalidConfigException wrong) {
-            return Optional.of(String.valueOf(wrong.getMessage()));
-        }
-    }
-
-    private Map<Key<?>, Value> valuesWithout(Set<Key<?>> variables) {
-        return sources.values(variables, logged -> {}, logged -> {});
-    }
-
     private void logWarnings() {
-        ignoredVariables.forEach(variable -> log.warn("ignored: {}, because {}", variable.name(), variable.why()));
-        mistakenPatterns().forEach((key, mistakes) -> mistakes.forEach(what -> log.warn("{}: {}", named(key), what)));
         List<Member> members = get(Keys.RAFT_MEMBERS);
         if (members.size() > 1 && get(Keys.RAFT_KEY_FILE).isPresent()) {
             members.stream()
@@ -170,8 +110,8 @@ public final class Config {
     }
 
     /**
-     * Returns the path {@code NAME+KIND} in {@code data-dir}. It lies outside the node's own directory, so earlier
-     * releases and the Raft store ignore it. It cannot collide with another node's directory, because node names
+     * Returns the path {@code NAME+KIND} in {@code data-dir}. It lies outside the node's own directory, so
+     * the Raft store ignores it. It cannot collide with another node's directory, because node names
      * contain no plus sign.
      */
     public Path nodeFile(String kind) {
@@ -179,7 +119,14 @@ public final class Config {
     }
 
     /** Checks rules that involve several keys. */
-    private Config checked(Consumer<Config> more) {
+    private void requireConsistent() {
+        if (get(Keys.ACCESS_FILE).isEmpty()) {
+            sources.eurekaLogin().ifPresent(variable -> {
+                throw new InvalidConfigException(
+                        "environment variable " + variable
+                                + " sets a login of a Eureka server, but this node would ask for none; give it an access.file (see docs/security.md), or remove the variable");
+            });
+        }
         Exposure.requirePermitted(this, bindAddress());
         if (!get(Keys.ISSUERS).isEmpty() && get(Keys.ACCESS_FILE).isEmpty()) {
             throw new InvalidConfigException(named(Keys.ISSUERS)
@@ -196,24 +143,24 @@ public final class Config {
                     + " gives public a fallback, and the Eureka servers of " + named(Keys.EUREKA_PEERS)
                     + " would copy borrowed instances as their own; remove one of the two");
         }
-        more.accept(this);
-        return this;
-    }
-
-    public List<IgnoredVariable> ignoredVariables() {
-        return ignoredVariables;
-    }
-
-    /** Explains the patterns that cannot be what their author meant. A key may have none. */
-    public Map<Key<?>, List<String>> mistakenPatterns() {
-        Map<Key<?>, List<String>> mistakes = new LinkedHashMap<>();
+        if (!get(Keys.PERSISTENT_APPLICATIONS).isEmpty()
+                && !get(Keys.PEERS).isEmpty()
+                && get(Keys.RAFT_MEMBERS).isEmpty()) {
+            throw new InvalidConfigException(named(Keys.PERSISTENT_APPLICATIONS)
+                    + " need raft.members, because a node with peers stores no persistent entries without them");
+        }
         for (Key<List<String>> key :
                 List.of(Keys.PERSISTENT_APPLICATIONS, Keys.OUTAGES_REQUIRED, Keys.OUTAGES_OPTIONAL)) {
-            mistakes.put(key, ApplicationPatterns.mistakes(get(key)));
+            requireNoMistake(key, ApplicationPatterns.mistakes(get(key)));
         }
-        mistakes.put(Keys.HEALTH_CHECKS, get(Keys.HEALTH_CHECKS).mistakes());
-        mistakes.put(Keys.FALLBACK_EXCEPT, fallbacks().mistakenExceptions());
-        return mistakes;
+        requireNoMistake(Keys.HEALTH_CHECKS, get(Keys.HEALTH_CHECKS).mistakes());
+        requireNoMistake(Keys.FALLBACK_EXCEPT, fallbacks().mistakenExceptions());
+    }
+
+    private void requireNoMistake(Key<?> key, List<String> mistakes) {
+        if (!mistakes.isEmpty()) {
+            throw new InvalidConfigException(named(key) + ": " + mistakes.get(0));
+        }
     }
 
     /** The configuration file, if there is one. */

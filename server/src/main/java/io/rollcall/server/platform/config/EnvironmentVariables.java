@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
@@ -24,13 +23,8 @@ final class EnvironmentVariables {
 
     private EnvironmentVariables() {}
 
-    /**
-     * Returns the values by key name, and adds warnings about the variables of other programs.
-     *
-     * @param ignored receives the invalid and the misspelled variables that do not always stop the start
-     */
-    static Map<String, RawValue> read(
-            KeyTable table, Map<String, String> environment, List<String> warnings, List<IgnoredVariable> ignored) {
+    /** Returns the values by key name, and adds warnings about the variables of other programs. */
+    static Map<String, RawValue> read(KeyTable table, Map<String, String> environment, List<String> warnings) {
         Map<String, Key<?>> keys = new LinkedHashMap<>();
         table.all().forEach(key -> keys.put(key.environmentName(), key));
         Map<String, RawValue> found = new LinkedHashMap<>();
@@ -47,14 +41,13 @@ final class EnvironmentVariables {
             if (isServiceLink(variable, text)) {
                 links.add(variable);
             } else if (key != null) {
-                RawValue given = RawValue.typed(text, "environment variable " + variable);
-                ValueExpansion.error(key, given, environment)
-                        .filter(error -> !MisspelledVariables.isStrict(key))
-                        .ifPresentOrElse(
-                                error -> ignored.add(new IgnoredVariable(variable, key, error)),
-                                () -> found.put(key.name(), given));
+                found.put(key.name(), RawValue.typed(text, "environment variable " + variable));
             } else {
-                misspelled(table, variable).ifPresentOrElse(ignored::add, () -> others.add(variable));
+                MisspelledVariables.hint(variable, table.names()).ifPresent(hint -> {
+                    throw new InvalidConfigException("environment variable " + variable + " sets nothing; " + hint
+                            + ". Rename the variable if it belongs to another program");
+                });
+                others.add(variable);
             }
         });
         warnOfServiceLinks(links, warnings);
@@ -75,22 +68,5 @@ final class EnvironmentVariables {
     static boolean isServiceLink(String variable, String text) {
         return SERVICE_LINK.matcher(variable).matches()
                 || (variable.endsWith("_PORT") && SERVICE_ADDRESS.matcher(text).matches());
-    }
-
-    /** Empty if the variable resembles no setting. */
-    private static Optional<IgnoredVariable> misspelled(KeyTable table, String variable) {
-        return MisspelledVariables.hint(variable, table.names()).map(hint -> {
-            String message = "environment variable " + variable + " sets nothing; " + hint
-                    + ". Rename the variable if it belongs to another program";
-            if (MisspelledVariables.isStrict(variable)) {
-                throw new InvalidConfigException(message);
-            }
-            return new IgnoredVariable(
-                    variable,
-                    MisspelledVariables.meant(variable, table.names())
-                            .map(table::find)
-                            .orElse(null),
-                    message);
-        });
     }
 }

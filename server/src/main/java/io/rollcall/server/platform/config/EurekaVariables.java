@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -27,10 +28,9 @@ final class EurekaVariables {
     private EurekaVariables() {}
 
     /** Works like {@link EnvironmentVariables#read}. No warning has a secret. */
-    static Map<String, RawValue> read(
-            Map<String, String> environment, List<String> warnings, List<IgnoredVariable> ignored) {
+    static Map<String, RawValue> read(Map<String, String> environment, List<String> warnings) {
         Map<String, RawValue> found = new LinkedHashMap<>();
-        if (!"true".equals(environment.get(SWITCH))) {
+        if (!isOn(environment)) {
             return found;
         }
         // Of two spellings the canonical one counts, as in Spring.
@@ -45,20 +45,15 @@ final class EurekaVariables {
             if (EnvironmentVariables.isServiceLink(variable, text)) {
                 links.add(variable);
             } else if (!text.isBlank()) {
-                take(variable, environment, found, warnings, ignored);
+                take(variable, text, found, warnings);
             }
         }
         EnvironmentVariables.warnOfServiceLinks(links, warnings);
         return found;
     }
 
-    private static void take(
-            String variable,
-            Map<String, String> environment,
-            Map<String, RawValue> found,
-            List<String> warnings,
-            List<IgnoredVariable> ignored) {
-        RawValue given = RawValue.typed(environment.getOrDefault(variable, ""), "environment variable " + variable);
+    private static void take(String variable, String text, Map<String, RawValue> found, List<String> warnings) {
+        RawValue given = RawValue.typed(text, "environment variable " + variable);
         String name = keyOf(variable);
         RawValue first = found.get(name);
         if (name.isEmpty()) {
@@ -66,12 +61,28 @@ final class EurekaVariables {
         } else if (first != null) {
             warnings.add("ignored: " + given.source() + "; the " + first.source() + " already sets " + name);
         } else {
-            Key<?> key = KeyTable.CORE.get(name);
-            ValueExpansion.error(key, given, environment)
-                    .ifPresentOrElse(
-                            error -> ignored.add(new IgnoredVariable(variable, key, error)),
-                            () -> found.put(name, given));
+            found.put(name, given);
         }
+    }
+
+    /** Returns the first variable that makes a Eureka server ask for a login. */
+    static Optional<String> forLogin(Map<String, String> environment) {
+        return environment.entrySet().stream()
+                .filter(each -> isOn(environment) && asksForLogin(each.getKey(), each.getValue()))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .findFirst();
+    }
+
+    private static boolean asksForLogin(String variable, String text) {
+        String name = EurekaProperties.uniform(variable);
+        return name.equals("springapplicationjson")
+                ? EurekaProperties.uniform(text).contains("security")
+                : !text.isBlank() && name.matches("(spring)?securityuser(name|password)");
+    }
+
+    private static boolean isOn(Map<String, String> environment) {
+        return "true".equals(environment.get(SWITCH));
     }
 
     /** Returns the name of the key; empty if the variable sets none. */

@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  * @param meaning one sentence for the table in the documentation
  * @param reading parses the text; throws IllegalArgumentException if the value is not allowed
  * @param sharedForm null if nodes may have different values; see {@link #shared(Function)}
- * @param isGuardIn see {@link #guardIf}
  */
 public record Key<T>(
         String name,
@@ -33,8 +32,7 @@ public record Key<T>(
         String meaning,
         Function<String, T> reading,
         Kind kind,
-        @Nullable Function<T, String> sharedForm,
-        Predicate<Config> isGuardIn) {
+        @Nullable Function<T, String> sharedForm) {
 
     /** How a file may write a value. */
     public enum Kind {
@@ -79,7 +77,7 @@ public record Key<T>(
     }
 
     public Key(String name, String fallback, String allowed, String meaning, Function<String, T> reading, Kind kind) {
-        this(name, fallback, allowed, meaning, reading, kind, null, config -> false);
+        this(name, fallback, allowed, meaning, reading, kind, null);
     }
 
     /** Underscores that group digits, as in 1_000_000. */
@@ -129,8 +127,7 @@ public record Key<T>(
                 meaning,
                 text -> reading.apply(text.isBlank() ? fallback : text),
                 kind,
-                sharedForm,
-                isGuardIn);
+                sharedForm);
     }
 
     /** A key whose value is one of these lower-case words, written in any letter case. */
@@ -218,7 +215,7 @@ public record Key<T>(
      *     must omit secrets and the paths of files
      */
     public Key<T> shared(Function<T, String> form) {
-        return new Key<>(name, fallback, allowed, meaning, reading, kind, form, isGuardIn);
+        return new Key<>(name, fallback, allowed, meaning, reading, kind, form);
     }
 
     /** The shared form of a file or port that each node must have, but may choose by itself. */
@@ -237,16 +234,6 @@ public record Key<T>(
 
     public boolean isShared() {
         return sharedForm != null;
-    }
-
-    /** Marks a key that restricts something. An invalid or misspelled variable of such a key stops the start. */
-    public Key<T> guard() {
-        return guardIf(config -> true);
-    }
-
-    /** Like {@link #guard}, for a key that restricts something only in some configurations. */
-    public Key<T> guardIf(Predicate<Config> restricts) {
-        return new Key<>(name, fallback, allowed, meaning, reading, kind, sharedForm, restricts);
     }
 
     // These two methods use only the name, for speed. Requests look up settings, and the generated hashCode would read

@@ -73,8 +73,7 @@ public final class Keys {
                     "access.strict-vips",
                     false,
                     "Whether a login with the role `register` may use only virtual addresses that match its patterns.")
-            .shared()
-            .guard());
+            .shared());
     public static final Key<List<Issuer>> ISSUERS = add(Key.parts(
                     "issuers",
                     "",
@@ -111,8 +110,7 @@ public final class Keys {
                     "auto",
                     "native",
                     "jdk")
-            .defaultIfBlank()
-            .guard());
+            .defaultIfBlank());
     public static final Key<List<String>> BROWSER_ORIGINS = add(Key.parts(
                     "browser.origins",
                     "",
@@ -192,14 +190,12 @@ public final class Keys {
                     "Applications that no namespace borrows, such as databases. It also applies to Eureka's `regions=`.",
                     Key.Kind.COMMAS,
                     ApplicationPatterns::parseStrictly)
-            .shared()
-            .guard());
+            .shared());
     public static final Key<Boolean> FALLBACK_EXCEPT_PERSISTENT = add(Key.flag(
                     "fallback-except-persistent",
                     true,
                     "Whether persistent entries stay in their own namespace and region. It also applies to Eureka's `regions=`. See docs/regions.md#exceptions.")
-            .shared()
-            .guard());
+            .shared());
     public static final Key<List<String>> OUTAGES_REQUIRED = add(new Key<>(
                     "outages.required",
                     "",
@@ -223,8 +219,7 @@ public final class Keys {
                     "The networks in which a namespace's ephemeral instances must be. See docs/addresses.md.",
                     Key.Kind.ENTRIES,
                     AddressRules::parse)
-            .shared()
-            .guard());
+            .shared());
 
     public static final Key<List<Member>> RAFT_MEMBERS = add(Key.parts(
                     "raft.members",
@@ -332,8 +327,7 @@ public final class Keys {
                     0,
                     10_000_000,
                     "Most instances in each namespace except `public`. Further registrations get 503. 0 means no limit.")
-            .shared()
-            .guard());
+            .shared());
     public static final Key<Integer> LIMIT_DOCUMENT = add(Key.number(
                     "limits.document-kib",
                     1_024,
@@ -396,8 +390,7 @@ public final class Keys {
     public static final Key<Optional<Boolean>> HEALTH_EPHEMERAL = add(Key.autoFlag(
                     "health.ephemeral",
                     "Whether a node connects to ephemeral instances to detect crashes; auto follows health.enabled. See docs/dead-hosts.md.")
-            .shared()
-            .guard());
+            .shared());
     public static final Key<CheckRules> HEALTH_CHECKS = add(Key.parts(
                     "health.checks",
                     "",

@@ -70,7 +70,7 @@ final class PropertiesFile {
             Key<?> key = keys.find(name);
             // Where a key allows the empty value, as health.allow does, it has its own meaning.
             boolean isDefault = value.isEmpty() && key != null && !key.allows(value);
-            found.put(name, isDefault ? RawValue.none(source) : new RawValue(value, value, source, typed.comment()));
+            found.put(name, isDefault ? RawValue.none(source) : new RawValue(value, source, typed.comment()));
         }
         return found;
     }

@@ -9,27 +9,21 @@ import org.jspecify.annotations.Nullable;
  * A value from one source, not yet parsed.
  *
  * @param text the value; null if the key has no value there and keeps its default
- * @param earlier the value as the first release read it; a running cluster may depend on it
  * @param source where the value comes from, in words
  * @param comment the end of the text that looks like a comment; empty if there is none
  */
-record RawValue(@Nullable String text, String earlier, String source, String comment) {
+record RawValue(@Nullable String text, String source, String comment) {
     /** Group 1 is the comment. A {@code #} within quotes or within a word begins none. */
     private static final Pattern COMMENTED =
             Pattern.compile("(?s)(?:\"[^\"]*+\"|'[^']*+'|[^\"'\\s#][^\\s]*+|\\s++(?!#))*+((?:^|\\s++)#.*)");
 
-    RawValue(@Nullable String text, String earlier, String source) {
-        this(text, earlier, source, "");
-    }
-
-    /** A value that all releases read the same way. */
     static RawValue of(String text, String source) {
-        return new RawValue(text, text, source);
+        return new RawValue(text, source, "");
     }
 
     /** A key without a value. */
     static RawValue none(String source) {
-        return new RawValue(null, "", source);
+        return new RawValue(null, source, "");
     }
 
     /**
@@ -39,12 +33,12 @@ record RawValue(@Nullable String text, String earlier, String source, String com
     static RawValue typed(String raw, String source) {
         String text = raw.strip();
         Matcher commented = COMMENTED.matcher(text);
-        return new RawValue(unquoted(text), raw, source, commented.matches() ? commented.group(1) : "");
+        return new RawValue(unquoted(text), source, commented.matches() ? commented.group(1) : "");
     }
 
     /** Like {@link #typed}, but a flag has no comment. */
     static RawValue ofFlag(String raw, String source) {
-        return new RawValue(unquoted(raw.strip()), raw, source);
+        return of(unquoted(raw.strip()), source);
     }
 
     private static String unquoted(String text) {

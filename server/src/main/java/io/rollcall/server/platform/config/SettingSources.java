@@ -2,7 +2,6 @@ package io.rollcall.server.platform.config;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,19 +23,16 @@ final class SettingSources {
     private final Map<String, RawValue> variables;
     private final List<String> warnings = new ArrayList<>();
     private final List<String> fileWarnings = new ArrayList<>();
-    private final List<IgnoredVariable> ignored = new ArrayList<>();
 
-    /** @throws InvalidConfigException if the file cannot be read, or a variable is certainly misspelled */
+    /** @throws InvalidConfigException if the file cannot be read, or a variable is misspelled */
     SettingSources(KeyTable keys, Optional<Path> named, Map<String, String> environment, Map<String, String> flags) {
         this.keys = keys;
         this.path = named.map(ConfigFile::locate);
         this.environment = withConfigDir(environment, path);
         this.flags = flags;
-        eurekaVariables = EurekaVariables.read(environment, warnings, ignored);
+        eurekaVariables = EurekaVariables.read(environment, warnings);
         file = path.map(found -> ConfigFile.read(keys, found, fileWarnings)).orElse(Map.of());
-        variables = EnvironmentVariables.read(keys, environment, warnings, ignored);
-        // A value that a flag overrides is not checked.
-        flags.keySet().forEach(name -> ignored.removeIf(each -> each.name().equals(Key.environmentName(name))));
+        variables = EnvironmentVariables.read(keys, environment, warnings);
     }
 
     /** Adds the variable {@code config.dir}, which values may use like those of the environment. */
@@ -56,50 +52,36 @@ final class SettingSources {
         return List.copyOf(fileWarnings);
     }
 
-    List<IgnoredVariable> ignored() {
-        return List.copyOf(ignored);
+    /** See {@link EurekaVariables#forLogin}. */
+    Optional<String> eurekaLogin() {
+        return EurekaVariables.forLogin(environment);
     }
 
-    /** Whether a flag or a valid variable sets the key. */
+    /** Whether a flag or a variable sets the key. */
     boolean overrides(Key<?> key) {
         return flags.containsKey(key.name()) || variables.containsKey(key.name());
-    }
-
-    /** The keys whose variables are valid only after their expansion. Releases up to 6 ignored these variables. */
-    List<Key<?>> withExpandedVariables() {
-        return keys.all().stream()
-                .filter(key -> {
-                    RawValue given = variables.get(key.name());
-                    return given != null && !MisspelledVariables.isStrict(key) && !key.allows(given.withoutComment());
-                })
-                .toList();
     }
 
     /**
      * Applies the precedence, and parses each value.
      *
-     * @param withoutVariable the keys whose variables do not count
-     * @param warn gets each warning, also before an exception
+     * @param warn gets each warning
      * @param inform gets a line for each file that is found beside the configuration
      * @throws InvalidConfigException if a key is unknown or a value is not allowed
      */
-    Map<Key<?>, Config.Value> values(
-            Collection<Key<?>> withoutVariable, Consumer<String> warn, Consumer<String> inform) {
+    Map<Key<?>, Config.Value> values(Consumer<String> warn, Consumer<String> inform) {
         List<String> all = new ArrayList<>(fileWarnings);
         all.addAll(warnings);
         Map<String, RawValue> found = new LinkedHashMap<>(eurekaVariables);
         found.putAll(file);
         variables.forEach((name, variable) -> {
-            if (!withoutVariable.contains(keys.get(name))) {
-                found.put(name, variable);
-                warnIfOverriding(name, variable, all);
-            }
+            found.put(name, variable);
+            warnIfOverriding(name, variable, all);
         });
         flags.forEach((name, text) -> found.put(name, RawValue.ofFlag(text, "flag --" + name)));
         UnknownKeys.requireNone(keys, found);
         ValueExpansion expansion = new ValueExpansion(environment, all);
         found.replaceAll((name, given) -> expansion.replace(keys.get(name), given));
-        LegacyValues.keepWhereNeeded(keys, found, all);
         all.forEach(warn);
         path.ifPresent(named -> found.replaceAll((name, given) ->
                 given.isFromFile() ? NamedPaths.besideConfig(keys.get(name), given, named, inform) : given));

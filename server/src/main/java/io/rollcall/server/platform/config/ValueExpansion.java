@@ -1,9 +1,6 @@
 package io.rollcall.server.platform.config;
 
 import io.rollcall.server.platform.config.rules.ListSpelling;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,12 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Expands the notations of shells, Spring and YAML: {@code ~/} at the start of a path, {@code ${VARIABLE}}, a trailing
- * {@code # comment}, and a list in brackets. Earlier releases took these literally. A value stays literal, with a
- * warning, if a node may depend on its literal meaning.
+ * {@code # comment}, and a list in brackets.
  */
 record ValueExpansion(Map<String, String> environment, List<String> warnings) {
     /** {@code ${NAME}}, or with a default {@code ${NAME:text}} as in Spring and {@code ${NAME:-text}} as in shells. */
@@ -28,6 +23,7 @@ record ValueExpansion(Map<String, String> environment, List<String> warnings) {
     /** Any text is valid here, and stored data or other servers depend on each character. */
     private static final Set<Key<?>> FREE_TEXT = Set.of(Keys.RAFT_CLUSTER, Keys.HEALTH_CHECKS);
 
+    /** @throws InvalidConfigException if the value names a variable that is not set */
     RawValue replace(Key<?> key, RawValue given) {
         String literal = given.text();
         if (literal == null) {
@@ -35,17 +31,21 @@ record ValueExpansion(Map<String, String> environment, List<String> warnings) {
         }
         String uncommented = given.withoutComment();
         String meant = NamedPaths.map(key, withPlainList(key, withVariables(uncommented)), this::withHome);
+        if (FREE_TEXT.contains(key)
+                && key.allows(literal)
+                && (VARIABLE.matcher(meant).find() || !meant.equals(withPlainList(key, literal)))) {
+            // The value is left out, because it may have a secret.
+            warnings.add(
+                    key.name() + " (from " + given.source()
+                            + ") is taken literally: this key has no variables, and no comment after its value. Remove what is not meant as text");
+            return given;
+        }
         Matcher unset = VARIABLE.matcher(meant);
         if (unset.find()) {
-            warn(key, given, "the variable " + unset.group(1) + " is not set");
-            return given;
+            throw new InvalidConfigException(key.name() + " (from " + given.source() + ") needs the variable "
+                    + unset.group(1) + "; set it, or give it a default, as in ${" + unset.group(1) + ":text}");
         }
         if (meant.equals(literal)) {
-            return given;
-        }
-        String reason = key.allows(literal) ? reasonToKeep(key, literal, meant) : "";
-        if (!reason.isEmpty()) {
-            warn(key, given, reason);
             return given;
         }
         boolean onlyComment = uncommented.isEmpty() && !key.allows(meant);
@@ -78,17 +78,13 @@ record ValueExpansion(Map<String, String> environment, List<String> warnings) {
 
     /** Whether two values are equal after their expansion, such as {@code 60s} and {@code 1m}. They may be invalid. */
     static boolean meanTheSame(Key<?> key, RawValue one, RawValue other, Map<String, String> environment) {
+        if (error(key, one, environment).isPresent()
+                || error(key, other, environment).isPresent()) {
+            return Objects.equals(one.text(), other.text());
+        }
         String first = quietly(key, one, environment);
         String second = quietly(key, other, environment);
-        return first.equals(second)
-                || (key.allows(first)
-                        && key.allows(second)
-                        && key.read(first, one.source()).equals(key.read(second, other.source())));
-    }
-
-    /** The value is left out, because it may have a secret. */
-    private void warn(Key<?> key, RawValue given, String reason) {
-        warnings.add(key.name() + " (from " + given.source() + ") is taken literally: " + reason);
+        return first.equals(second) || key.read(first, one.source()).equals(key.read(second, other.source()));
     }
 
     private String withVariables(String text) {
@@ -105,33 +101,5 @@ record ValueExpansion(Map<String, String> environment, List<String> warnings) {
     private String withHome(String path) {
         String home = environment.getOrDefault("HOME", System.getProperty("user.home", "~"));
         return HOME.matcher(path).replaceFirst(Matcher.quoteReplacement(home));
-    }
-
-    /** Returns why the literal value stays; empty if it does not. */
-    private static String reasonToKeep(Key<?> key, String literal, String meant) {
-        if (FREE_TEXT.contains(key) && !meant.equals(withPlainList(key, literal))) {
-            return "this key has no variables, and no comment after its value. Remove what is not meant as text";
-        }
-        if (!meant.isEmpty() && !key.allows(meant)) {
-            return "with its variables replaced and without its comment, brackets and quotes, the value is not allowed";
-        }
-        List<String> replaced = NamedPaths.of(key, meant);
-        return NamedPaths.of(key, literal).stream()
-                .filter(path -> !replaced.contains(path))
-                .map(Path::of)
-                .filter(ValueExpansion::isInUse)
-                .findFirst()
-                .map(path -> path.toAbsolutePath() + " exists. Write that path, or stop the node and move it to "
-                        + String.join(", ", replaced))
-                .orElse("");
-    }
-
-    /** Whether the path is a file, or a directory that is not empty. */
-    private static boolean isInUse(Path path) {
-        try (Stream<Path> inside = Files.list(path)) {
-            return inside.findAny().isPresent();
-        } catch (IOException noReadableDirectory) {
-            return Files.exists(path);
-        }
     }
 }

@@ -103,10 +103,10 @@ final class YamlFile {
         }
         boolean typed = key != null && key.kind() == Key.Kind.SCALAR && value.text() != null;
         if (typed && OCTAL.matcher(parser.getText()).matches() && parser.currentToken() == JsonToken.VALUE_NUMBER_INT) {
-            warnings.add(name + " (from " + source + ") is " + value.earlier() + ", because YAML reads " + value.text()
+            warnings.add(name + " (from " + source + ") is " + normalForm() + ", because YAML reads " + value.text()
                     + " as an octal number; write the number without a leading zero");
         }
-        put(name, typed ? new RawValue(value.earlier().strip(), value.earlier(), source) : value);
+        put(name, typed ? RawValue.of(normalForm(), source) : value);
     }
 
     private void put(String name, RawValue value) {
@@ -115,7 +115,7 @@ final class YamlFile {
         }
     }
 
-    /** Returns the characters in the file, and the number or boolean that YAML reads, in its normal form. */
+    /** Returns the characters in the file. */
     private RawValue scalar(@Nullable Key<?> key) throws IOException {
         String text = String.valueOf(parser.getText());
         // Without its asterisk, the pattern would let a database fail over, or hide an outage.
@@ -131,21 +131,18 @@ final class YamlFile {
                     + parser.currentTokenLocation().getLineNr()
                     + ", which counts as the text '" + text + "'; write the value itself");
         }
-        return switch (parser.currentToken()) {
-            case VALUE_NULL -> new RawValue(null, "null", source);
-            case VALUE_TRUE, VALUE_FALSE -> new RawValue(text, String.valueOf(parser.getBooleanValue()), source);
-            case VALUE_NUMBER_INT -> new RawValue(text, String.valueOf(parser.getNumberValue()), source);
-            case VALUE_NUMBER_FLOAT -> new RawValue(text, fraction(text), source);
-            default -> new RawValue(text.replaceFirst("\\R+$", ""), text, source);
-        };
+        return parser.hasToken(JsonToken.VALUE_NULL)
+                ? RawValue.none(source)
+                : RawValue.of(text.replaceFirst("\\R+$", ""), source);
     }
 
-    private String fraction(String text) throws IOException {
-        try {
-            return Double.toString(parser.getDoubleValue());
-        } catch (JsonProcessingException infinite) {
-            return text;
-        }
+    /** Returns the number or boolean that YAML reads, such as true for yes. */
+    private String normalForm() throws IOException {
+        return switch (parser.currentToken()) {
+            case VALUE_TRUE, VALUE_FALSE -> String.valueOf(parser.getBooleanValue());
+            case VALUE_NUMBER_INT -> String.valueOf(parser.getNumberValue());
+            default -> parser.getText().strip();
+        };
     }
 
     /** Returns the items of a list, or the fields of a mapping as {@code name: value}. */

@@ -71,11 +71,6 @@ public final class TextFile {
         return text().lines().toList();
     }
 
-    /** Returns the lines with their byte order marks, as the first release read them. */
-    public List<String> linesWithMarks() {
-        return decoded.lines().toList();
-    }
-
     /** Explains why a file could not be read, to end a sentence that names the file. */
     public static String reason(IOException failure) {
         if (failure instanceof NoSuchFileException) {

@@ -44,8 +44,7 @@ public record DnsFeature() implements Feature {
                     "The networks whose clients may query DNS. DNS never asks for a login.",
                     Key.Kind.COMMAS,
                     Networks::parse)
-            .shared()
-            .guardIf(DnsFeature::hasPort);
+            .shared();
 
     private static final Key<Set<String>> NAMESPACES = Key.parts(
                     "dns.namespaces",
@@ -54,8 +53,7 @@ public record DnsFeature() implements Feature {
                     "The namespaces that DNS shows. By default DNS shows all, or only `public` on a node with `access.file`.",
                     Key.Kind.COMMAS,
                     DnsFeature::namespaces)
-            .shared()
-            .guardIf(DnsFeature::hasPort);
+            .shared();
 
     public static final Key<String> DOMAIN = new Key<>(
                     "dns.domain",
@@ -74,16 +72,14 @@ public record DnsFeature() implements Feature {
                     "dns.resolve-hosts",
                     true,
                     "Whether the node resolves the host name of an instance without an IP address. If not, DNS answers with a CNAME.")
-            .shared()
-            .guardIf(DnsFeature::hasPort);
+            .shared();
 
     static final Key<Integer> CONNECTIONS = Key.number(
-                    "dns.connections",
-                    1_000,
-                    1,
-                    100_000,
-                    "Most TCP connections of DNS clients. A further connection replaces the longest idle connection.")
-            .guardIf(DnsFeature::hasPort);
+            "dns.connections",
+            1_000,
+            1,
+            100_000,
+            "Most TCP connections of DNS clients. A further connection replaces the longest idle connection.");
 
     private static Set<String> namespaces(String text) {
         return text.isBlank()
@@ -140,10 +136,6 @@ public record DnsFeature() implements Feature {
 
     @Override
     public boolean isOn(Config config) {
-        return hasPort(config);
-    }
-
-    private static boolean hasPort(Config config) {
         return config.get(PORT).isPresent();
     }
 

@@ -58,17 +58,7 @@ public final class ClusterSecret {
         List<String> secrets = secrets(text.lines());
         String fault = fault(secrets);
         if (!fault.isEmpty()) {
-            List<String> withMarks = secrets(text.linesWithMarks());
-            if (!fault(withMarks).isEmpty()) {
-                throw wrong(file, fault + "; make one with: " + HOW_TO_MAKE_ONE);
-            }
-            log.warn(
-                    "cluster-secret-file: {} {}. The node uses the secret as the first release read it: a line with its byte"
-                            + " order mark. Give every node a new secret, made with: {}",
-                    file,
-                    fault,
-                    HOW_TO_MAKE_ONE);
-            secrets = withMarks;
+            throw wrong(file, fault + "; make one with: " + HOW_TO_MAKE_ONE);
         }
         warnIfOthersCanRead(file);
         return new ClusterSecret(secrets.stream());

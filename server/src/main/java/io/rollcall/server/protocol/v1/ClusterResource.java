@@ -149,7 +149,6 @@ public record ClusterResource(NodeContext node) {
             access.warning().ifPresent(warnings::add);
         }
         node.issuers().map(Issuers::warnings).ifPresent(warnings::addAll);
-        node.config().ignoredVariables().forEach(variable -> warnings.add(variable.warning()));
         warnings.addAll(node.unsavedFiles().problems());
         return warnings;
     }

@@ -72,7 +72,7 @@ class ProofOptionsTest {
     }
 
     @Test
-    void a_key_variable_of_another_program_causes_only_a_warning() throws IOException {
+    void a_key_variable_without_a_certificate_is_an_error() throws IOException {
         CommandRun listed = CommandRun.of(
                 Map.of("ROLLCALL_KEY_FILE", "licence.key"),
                 "ls",
@@ -80,7 +80,7 @@ class ProofOptionsTest {
                 "--trusted-file=" + authority.certificate(),
                 token(Duration.ofHours(1)));
 
-        assertThat(listed.expect(0).err()).contains("ROLLCALL_KEY_FILE", "sends no certificate");
+        listed.expectFailure(2, "ROLLCALL_KEY_FILE", "needs both");
     }
 
     @Test

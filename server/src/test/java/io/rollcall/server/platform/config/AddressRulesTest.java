@@ -97,12 +97,4 @@ class AddressRulesTest {
                 .isInstanceOf(InvalidConfigException.class)
                 .hasMessageContainingAll("addresses.allow", cause);
     }
-
-    @ParameterizedTest
-    @CsvSource({"ROLLCALL_ADDRESSES_ALLOW,*=loopback,*=loopback", "ROLLCALL_ADDRESSES,a:1,''"})
-    void a_variable_of_another_program_does_not_stop_the_start(String variable, String value, String rules) {
-        assertThat(Config.resolve(KeyTable.CORE, Optional.empty(), Map.of(variable, value), Map.of())
-                        .get(Keys.ADDRESSES_ALLOW))
-                .hasToString(rules);
-    }
 }

@@ -3,9 +3,9 @@ package io.rollcall.server.platform.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rollcall.server.platform.logging.CapturedLog;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,7 +20,6 @@ class ApplicationPatternsTest {
                 "dev=ORDERS-DB -> Write NAMESPACE/APP, as in DEV/ORDERS-DB",
                 "dev: ORDERS-DB -> has the form of a rule",
                 "KAFKA, $(DATABASES) -> looks like a variable",
-                "${UNSET} -> looks like a variable",
                 "$DATABASES -> looks like a variable",
                 "%DATABASES% -> looks like a variable",
                 "[*-DB, KAFKA -> has a bracket or quote",
@@ -32,15 +31,15 @@ class ApplicationPatternsTest {
                 "dev/ -> is neither APP nor NAMESPACE/APP",
                 "west/dev/DB -> is neither APP nor NAMESPACE/APP"
             })
-    void a_mistaken_pattern_stops_the_start_in_a_guard_and_is_reported_elsewhere(String pattern, String reason) {
+    void a_mistaken_pattern_stops_the_start(String pattern, String reason) {
         assertThatThrownBy(() -> Config.of(Map.of("fallback-except", pattern)))
                 .isInstanceOf(InvalidConfigException.class)
                 .hasMessageContainingAll("fallback-except (from flag --fallback-except)", reason, "NAMESPACE/APP");
 
         for (Key<?> key : List.of(Keys.OUTAGES_REQUIRED, Keys.OUTAGES_OPTIONAL, Keys.PERSISTENT_APPLICATIONS)) {
-            assertThat(Config.of(Map.of(key.name(), pattern)).mistakenPatterns().get(key))
-                    .as(key.name())
-                    .isNotEmpty();
+            assertThatThrownBy(() -> Config.of(Map.of(key.name(), pattern)))
+                    .isInstanceOf(InvalidConfigException.class)
+                    .hasMessageStartingWith(key.name());
         }
     }
 
@@ -50,7 +49,7 @@ class ApplicationPatternsTest {
                 "*-DB",
                 "dev-*/*",
                 "DEV/KAFKA",
-                "PAY@@ORDERS",
+                "PAYORDERS",
                 "com.shop.*",
                 "providers:com.shop.Db$Main::",
                 "\u8BA2\u5355"
@@ -59,7 +58,7 @@ class ApplicationPatternsTest {
         Config config =
                 Config.of(Map.of("fallback", "dev*=prod", "fallback-except", pattern, "outages.required", pattern));
 
-        assertThat(config.mistakenPatterns().values()).allMatch(List::isEmpty);
+        assertThat(config.get(Keys.OUTAGES_REQUIRED)).hasSize(1);
     }
 
     @ParameterizedTest
@@ -72,11 +71,20 @@ class ApplicationPatternsTest {
                 "health.checks|PUBLIC/*: none; WEB-*: http; WEB-1: tcp|because 'WEB-*' is first",
                 "persistent.applications|DB KAFKA|Give each name its own pattern"
             })
-    void a_valid_pattern_that_cannot_apply_gets_a_warning(String key, String value, String advice) {
-        try (CapturedLog log = new CapturedLog(Config.class.getName())) {
-            var unused = Config.of(Map.of("fallback", "dev=prod", key, value));
+    void a_valid_pattern_that_cannot_apply_stops_the_start(String key, String value, String advice) {
+        assertThatThrownBy(() -> Config.of(Map.of("fallback", "dev=prod", key, value)))
+                .hasMessageContainingAll(key + " (from flag", advice);
+    }
 
-            assertThat(log.lines()).singleElement().asString().contains(key + " (from flag", advice);
-        }
+    @Test
+    void persistent_applications_stop_a_node_that_cannot_store_entries() {
+        assertThatThrownBy(() -> Config.of(Map.of(
+                        "persistent.applications",
+                        "DB",
+                        "peers",
+                        "http://127.0.0.1:1",
+                        "cluster-secret-file",
+                        "secret")))
+                .hasMessageContainingAll("persistent.applications", "raft.members");
     }
 }

@@ -3,17 +3,13 @@ package io.rollcall.server.platform.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.Features;
 import io.rollcall.server.node.LocalNode;
-import io.rollcall.server.platform.http.AccessList;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,17 +17,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EnvironmentVariablesTest {
     private final List<String> warnings = new ArrayList<>();
 
-    private final List<IgnoredVariable> dropped = new ArrayList<>();
-
     private Map<String, RawValue> read(Map<String, String> environment) {
-        return EnvironmentVariables.read(KeyTable.CORE, environment, warnings, dropped);
+        return EnvironmentVariables.read(KeyTable.CORE, environment, warnings);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"a", "a\r", "a ", " a\t", "\"a\"", "'a'\r"})
     void blanks_quotes_and_line_ends_around_a_value_are_removed(String raw) {
         assertThat(read(Map.of("ROLLCALL_NAME", raw)).get("name"))
-                .isEqualTo(new RawValue("a", raw, "environment variable ROLLCALL_NAME"));
+                .isEqualTo(RawValue.of("a", "environment variable ROLLCALL_NAME"));
     }
 
     @Test
@@ -68,18 +62,6 @@ class EnvironmentVariablesTest {
                         "environment variable " + variable + " sets nothing; " + meant + " is probably meant");
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "ROLLCALL_HTTP_PROXY, ROLLCALL_HTTP_CONTEXT_PATH is probably meant",
-        "ROLLCALL_HTTP_CONTEXTPATH, ROLLCALL_HTTP_CONTEXT_PATH is probably meant",
-        "ROLLCALL_HTTP_CONTEXT_PATH, http.context-path"
-    })
-    void a_variable_that_earlier_releases_ignored_does_not_stop_the_start(String variable, String warning) {
-        assertThat(read(Map.of(variable, "http://proxy:3128/?"))).isEmpty();
-        assertThat(dropped).map(IgnoredVariable::name).containsExactly(variable);
-        assertThat(dropped.get(0).why()).contains(variable, warning);
-    }
-
     private static Config resolve(String variable, String value) {
         return Config.resolve(Features.KEYS, Optional.empty(), Map.of(variable, value, "SET", "53"), Map.of());
     }
@@ -99,10 +81,17 @@ class EnvironmentVariablesTest {
         "ROLLCALL_ADDRESS_ALLOW, prod=10.0.0.0/16",
         "ROLLCALL_FALLBACK_EXCEPTIONS, ORDERS-DB",
         "ROLLCALL_FALLBACK_EXEPT_PERSISTENT, true",
-        "ROLLCALL_DNS_NAMESPACE, dev"
+        "ROLLCALL_DNS_NAMESPACE, dev",
+        "ROLLCALL_DNS_PORT, x",
+        "ROLLCALL_REMOTES, west",
+        "ROLLCALL_ISSUERS, kube=",
+        "ROLLCALL_ISSUER, kube",
+        "ROLLCALL_CONSUL_ENABLED, maybe",
+        "ROLLCALL_HTTP_CONTEXTPATH, /registry",
+        "ROLLCALL_DATA_DIR, ${UNSET}/data"
     })
-    void an_invalid_or_misspelled_guard_stops_the_start(String variable, String value) {
-        assertThatThrownBy(() -> Features.resolve(Optional.empty(), Map.of(variable, value), Map.of("dns.port", "0")))
+    void an_invalid_or_misspelled_variable_stops_the_start(String variable, String value) {
+        assertThatThrownBy(() -> Features.resolve(Optional.empty(), Map.of(variable, value), Map.of()))
                 .isInstanceOf(InvalidConfigException.class)
                 .hasMessageContaining(variable);
     }
@@ -117,25 +106,6 @@ class EnvironmentVariablesTest {
         Config config = resolve(Key.environmentName(key), value);
 
         assertThat(config.shown(Features.KEYS.get(key))).isEqualTo(meant);
-        assertThat(config.ignoredVariables()).isEmpty();
-    }
-
-    @Test
-    void doctor_reports_a_dropped_variable_of_a_running_node_without_its_value() {
-        try (LocalNode node =
-                LocalNode.with().variables("ROLLCALL_DNS_PORT=hidden").start()) {
-            assertThat(CommandRun.of("doctor", "--at", node.url()).expect(1).out())
-                    .contains("the environment variable ROLLCALL_DNS_PORT is ignored")
-                    .doesNotContain("hidden");
-        }
-    }
-
-    @Test
-    void invalid_issuers_stop_the_start_if_the_access_file_needs_them(@TempDir Path folder) {
-        AccessList access = new AccessList(folder).when("pods", "read", "kube:sub=*");
-
-        assertThatThrownBy(LocalNode.with(access.settings()).variables("ROLLCALL_ISSUERS=kube=")::start)
-                .hasMessageContaining("invalid environment variable ROLLCALL_ISSUERS");
     }
 
     @Test
@@ -177,43 +147,26 @@ class EnvironmentVariablesTest {
         assertThat(warnings).isEmpty();
     }
 
-    private static List<String> ignoredIn(Map<String, String> flags, String... environment) {
-        return Features.resolve(Optional.empty(), LocalNode.settings(environment), flags).ignoredVariables().stream()
-                .map(IgnoredVariable::name)
-                .toList();
+    @ParameterizedTest
+    @CsvSource({
+        "ROLLCALL_DNS_PORT, udp://10.0.0.1:53",
+        "ROLLCALL_DNS_PORT_53_UDP_ADDR, 10.0.0.1",
+        "ROLLCALL_NACOS_PORT, tcp://[fd00::1]:8848",
+        "ROLLCALL_NACOS_SERVICE_PORT_GRPC, 9848",
+        "ROLLCALL_PEERS_SERVICE_HOST, 10.0.0.1",
+        "ROLLCALL_HEAP_PERCENT, 60",
+        "ROLLCALL_JAVA_OPTS, -Xmx1g",
+        "ROLLCALL_USER, 1000",
+        "ROLLCALL_TOKEN, secret"
+    })
+    void service_links_and_the_variables_of_the_scripts_change_no_setting(String variable, String value) {
+        assertThat(resolve(variable, value).describe()).allMatch(line -> !line.contains(variable));
     }
 
     @Test
-    void a_variable_that_drops_no_guard_only_warns() {
-        assertThat(ignoredIn(Map.of(), "ROLLCALL_ADDRESSES=a:1", "ROLLCALL_DNS_ALLOW=office", "ROLLCALL_DNS_ALOW=x"))
-                .containsExactly("ROLLCALL_ADDRESSES", "ROLLCALL_DNS_ALLOW", "ROLLCALL_DNS_ALOW");
-        assertThat(ignoredIn(Map.of(), "ROLLCALL_ADDRESS_ALLOW=x", "ROLLCALL_ADDRESSES_ALLOW=*=loopback"))
-                .containsExactly("ROLLCALL_ADDRESS_ALLOW");
-        assertThat(ignoredIn(Map.of("addresses.allow", "*=loopback"), "ROLLCALL_ADDRESSES_ALLOW=x"))
-                .isEmpty();
-        assertThat(ignoredIn(Map.of(), "ROLLCALL_TLS_PROVIDER=")).isEmpty();
-    }
-
-    @Test
-    void an_error_in_one_variable_is_not_blamed_on_a_valid_guard() {
-        assertThatThrownBy(() -> ignoredIn(
-                        Map.of(),
-                        "ROLLCALL_DNS_PORT=53",
-                        "ROLLCALL_DNS_ALLOW=[10.0.0.0/8, loopback]",
-                        "ROLLCALL_NACOS_PORT=8761"))
-                .hasMessageContaining("nacos.port")
-                .hasMessageNotContaining("dns.allow");
-    }
-
-    @Test
-    void an_invalid_guard_stops_the_start_although_its_feature_is_turned_on_by_an_expanded_variable() {
-        assertThatThrownBy(() -> ignoredIn(Map.of(), "ROLLCALL_DNS_PORT=${UNSET:53}", "ROLLCALL_DNS_ALLOW=10.0.0.0/33"))
-                .hasMessageContaining("ROLLCALL_DNS_ALLOW");
-    }
-
-    @Test
-    void of_several_expanded_variables_only_the_conflicting_one_is_ignored() {
-        assertThat(ignoredIn(Map.of(), "ROLLCALL_DNS_PORT=${UNSET:53}", "ROLLCALL_NACOS_PORT=${UNSET:8761}"))
-                .containsExactly("ROLLCALL_NACOS_PORT");
+    void a_variable_that_a_flag_overrides_is_not_checked() {
+        assertThat(Features.resolve(Optional.empty(), Map.of("ROLLCALL_PORT", "x"), Map.of("port", "1"))
+                        .get(Keys.PORT))
+                .isOne();
     }
 }

@@ -1,6 +1,7 @@
 package io.rollcall.server.platform.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.server.node.Features;
 import io.rollcall.server.node.LocalNode;
@@ -46,16 +47,30 @@ class EurekaVariablesTest {
     }
 
     @Test
-    void a_value_that_does_not_fit_is_ignored_with_a_warning() {
-        List<IgnoredVariable> ignored = new ArrayList<>();
-        Map<String, RawValue> found = EurekaVariables.read(
-                Map.of(EurekaVariables.SWITCH, "true", "SERVER_PORT", "http"), new ArrayList<>(), ignored);
+    void an_invalid_value_stops_the_start() {
+        assertThatThrownBy(() -> inImage(Map.of("SERVER_PORT", "http"), Map.of()))
+                .hasMessage("port: 'http' (from environment variable SERVER_PORT) is not allowed; use 0 to 65535");
+    }
 
-        assertThat(found).isEmpty();
-        assertThat(ignored)
-                .map(IgnoredVariable::why)
-                .containsExactly(
-                        "port: 'http' (from environment variable SERVER_PORT) is not allowed;" + " use 0 to 65535");
+    @ParameterizedTest
+    @CsvSource({
+        "SPRING_SECURITY_USER_PASSWORD, s3cret",
+        "spring.security.user.name, s3cret",
+        "SECURITY_USER_PASSWORD, s3cret",
+        "SPRING_APPLICATION_JSON, {\"spring\":{\"security\":{\"user\":{\"password\":\"s3cret\"}}}}"
+    })
+    void a_login_of_a_eureka_server_stops_a_node_without_an_access_file(String variable, String value) {
+        assertThatThrownBy(() -> inImage(Map.of(variable, value), Map.of("insecure", "true")))
+                .isInstanceOf(InvalidConfigException.class)
+                .hasMessageContainingAll(variable, "access.file")
+                .hasMessageNotContaining("s3cret");
+
+        assertThat(inImage(Map.of(variable, value), Map.of("access.file", "access"))
+                        .get(Keys.ACCESS_FILE))
+                .isPresent();
+        assertThat(Features.resolve(Optional.empty(), Map.of(variable, value), Map.of())
+                        .get(Keys.ACCESS_FILE))
+                .isEmpty();
     }
 
     @ParameterizedTest
@@ -88,8 +103,7 @@ class EurekaVariablesTest {
                         "EUREKA_CLIENT_FETCH_REGISTRY=false",
                         "EUREKA_SERVICE_HOST=10.0.0.1",
                         "SPRING_PROFILES_ACTIVE=docker"),
-                warnings,
-                new ArrayList<>());
+                warnings);
 
         assertThat(found).containsOnly(Map.entry("port", RawValue.of("9000", "environment variable SERVER_PORT")));
         assertThat(warnings)

@@ -26,10 +26,7 @@ class FileWarningsTest {
 
     private List<String> logOf(String yaml, Map<String, String> variables) throws IOException {
         try (CapturedLog log = new CapturedLog(Config.class.getName())) {
-            Config config = Features.resolve(Optional.of(Files.writeString(file, yaml)), variables, Map.of());
-            assertThat(config.ignoredVariables())
-                    .as("the warnings that doctor reports")
-                    .isEmpty();
+            var unused = Features.resolve(Optional.of(Files.writeString(file, yaml)), variables, Map.of());
             return List.copyOf(log.lines());
         }
     }

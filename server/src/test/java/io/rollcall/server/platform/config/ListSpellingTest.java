@@ -54,17 +54,15 @@ class ListSpellingTest {
     }
 
     @Test
-    void a_list_in_a_variable_is_parsed_and_an_unusable_one_does_not_stop_the_start() {
+    void a_list_in_a_variable_is_parsed() {
         Map<String, String> environment = Map.of(
                 "ROLLCALL_FALLBACK_EXCEPT", "['*-DB', KAFKA]",
-                "ROLLCALL_EUREKA_PEERS", "http://a:1/eureka/",
                 "ROLLCALL_FALLBACK", "[public=west]");
 
         Config config = Features.resolve(Optional.empty(), environment, Map.of());
 
         assertThat(config.get(Keys.FALLBACK_EXCEPT)).containsExactly("*-DB", "KAFKA");
-        assertThat(config.get(Keys.FALLBACK).isEmpty()).isTrue();
-        assertThat(config.ignoredVariables()).map(IgnoredVariable::name).containsExactly("ROLLCALL_FALLBACK");
+        assertThat(config.get(Keys.FALLBACK).isEmpty()).isFalse();
     }
 
     @Test

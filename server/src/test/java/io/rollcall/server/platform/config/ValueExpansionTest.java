@@ -1,6 +1,7 @@
 package io.rollcall.server.platform.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.server.node.Features;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -64,8 +66,6 @@ class ValueExpansionTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "data-dir|${DISK}/x|the variable DISK is not set",
-                "persistent.applications|[DB, \"\"]|with its variables replaced and without its comment, brackets",
                 "raft.cluster|east # of the river|this key has no variables, and no comment",
                 "health.checks|A: http header=X-Key:${PORT}|this key has no variables, and no comment"
             })
@@ -78,21 +78,10 @@ class ValueExpansionTest {
                 .doesNotContain("X-Key");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"${PORT}", "data # disk 2"})
-    void a_node_keeps_the_literal_directory_that_has_its_data(String name) throws IOException {
-        Path literal = Files.createDirectory(folder.resolve(name));
-        String meant = replaced("data-dir", literal.toString());
-        assertThat(meant)
-                .isIn(folder.resolve("9000").toString(), folder.resolve("data").toString());
-
-        Files.createDirectory(literal.resolve("rollcall"));
-        Files.createDirectories(Path.of(meant, "rollcall"));
-
-        assertThat(replaced("data-dir", literal.toString())).isEqualTo(literal.toString());
-        assertThat(warnings)
-                .containsExactly("data-dir (from file x) is taken literally: " + literal
-                        + " exists. Write that path, or stop the node and move it to " + meant);
+    @Test
+    void a_variable_that_is_not_set_is_an_error() {
+        assertThatThrownBy(() -> replaced("data-dir", "${DISK}/x"))
+                .hasMessageStartingWith("data-dir (from file x) needs the variable DISK");
     }
 
     @ParameterizedTest

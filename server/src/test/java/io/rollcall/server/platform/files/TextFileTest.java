@@ -35,7 +35,6 @@ class TextFileTest {
         TextFile text = TextFile.read(file("\uFEFFone\n\uFEFFtwo".getBytes(StandardCharsets.UTF_8)), 100);
 
         assertThat(text.lines()).containsExactly("one", "two");
-        assertThat(text.linesWithMarks()).containsExactly("\uFEFFone", "\uFEFFtwo");
     }
 
     @ParameterizedTest

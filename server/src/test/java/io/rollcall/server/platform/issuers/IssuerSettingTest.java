@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.server.conformance.guides.Guide;
 import io.rollcall.server.node.Features;
-import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.config.rules.Issuer;
@@ -20,7 +19,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the setting {@code issuers} in flags, files and variables. */
 class IssuerSettingTest {
@@ -90,19 +88,5 @@ class IssuerSettingTest {
                 .isInstanceOf(InvalidConfigException.class)
                 .hasMessageContaining(words)
                 .hasMessageNotContaining("hunter2");
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "ROLLCALL_ISSUERS",
-                "ROLLCALL_ISSUER",
-                "ROLLCALL_ISSUER_URL",
-                "ROLLCALL_ISSUERS_KUBE",
-                "ROLLCALL_ISSUES"
-            })
-    void a_variable_of_another_program_stops_no_start(String variable) {
-        Config config = Features.resolve(Optional.empty(), Map.of(variable, "https://sso.test"), Map.of());
-        assertThat(config.get(Keys.ISSUERS)).isEmpty();
     }
 }

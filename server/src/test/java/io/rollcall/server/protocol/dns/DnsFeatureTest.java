@@ -17,8 +17,6 @@ import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.registry.routing.Backends;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -197,22 +195,6 @@ class DnsFeatureTest {
     void dns_stays_on_loopback_when_the_node_does_not() {
         assertThat(DnsFeature.address(config("bind=0.0.0.0 insecure=true")).isLoopbackAddress())
                 .isTrue();
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "ROLLCALL_DNS_PORT, tcp://10.0.0.1:53",
-        "ROLLCALL_DNS_PORT, udp://10.0.0.1:53",
-        "ROLLCALL_DNS_BIND, 0.0.0.0",
-        "ROLLCALL_DNS_TTL, forever",
-        "ROLLCALL_DNS_SERVER, 10.0.0.1",
-        "ROLLCALL_CONSUL_ENABLED, maybe",
-        "ROLLCALL_PROXIES, none"
-    })
-    void a_variable_that_earlier_releases_ignored_does_not_stop_the_start(String name, String value) {
-        Config config = Features.resolve(Optional.empty(), Map.of(name, value), Map.of());
-
-        assertThat(new DnsFeature().isOn(config)).isFalse();
     }
 
     @ParameterizedTest

@@ -56,14 +56,6 @@ class ClusterSecretTest {
         assertThat(texts(ClusterSecret.read(file).all())).containsExactly(NEW);
     }
 
-    /** The line has 32 characters only together with its byte order mark. */
-    @Test
-    void a_file_that_the_first_release_accepted_is_accepted() throws IOException {
-        String marked = "\uFEFF" + NEW.substring(1);
-
-        assertThat(texts(ClusterSecret.read(file(marked)).all())).containsExactly(marked);
-    }
-
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

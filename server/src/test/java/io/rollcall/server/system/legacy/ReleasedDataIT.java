@@ -106,6 +106,17 @@ class ReleasedDataIT {
         }
     }
 
+    /** The first release read the name 0123 as 83, and the group 007 as 7. */
+    @Test
+    void the_data_of_a_misread_name_opens_with_the_name_written_out() throws IOException {
+        RollcallJar.FIRST.unpackData(folder);
+
+        try (RollcallProcess node =
+                new RollcallProcess("name=83", "raft.cluster=7", "data-dir=" + folder.resolve("misread")).started()) {
+            node.awaitStatus(200, "/eureka/apps/DB/kept");
+        }
+    }
+
     private void useOptionalFiles(RollcallProcess node) throws IOException {
         if (has("access")) {
             String login = Files.readString(folder.resolve("login")).strip();

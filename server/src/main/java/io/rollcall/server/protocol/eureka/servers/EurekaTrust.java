@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,8 +18,6 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 final class EurekaTrust implements Predicate<Sender> {
-    /** Nodes of the first release send the byte order mark of their credentials file as a part of the user name. */
-    private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     private static final Duration STRANGER_MEMORY = Duration.ofHours(1);
 
@@ -40,10 +37,7 @@ final class EurekaTrust implements Predicate<Sender> {
     void update(Collection<InetAddress> addresses, Collection<String> credentials) {
         known = new Known(
                 Set.copyOf(addresses),
-                credentials.stream()
-                        .flatMap(each -> Stream.of(each, BYTE_ORDER_MARK + each))
-                        .map(CredentialsFile::basic)
-                        .toList());
+                credentials.stream().map(CredentialsFile::basic).toList());
     }
 
     @Override

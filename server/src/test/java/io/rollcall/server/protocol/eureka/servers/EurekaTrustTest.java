@@ -65,18 +65,6 @@ class EurekaTrustTest {
                 .isFalse();
     }
 
-    /** Nodes of the first release send such credentials if their file begins with a byte order mark. */
-    @Test
-    void credentials_after_a_byte_order_mark_are_accepted() {
-        EurekaTrust trust = new EurekaTrust(false, () -> 0);
-        trust.update(Set.of(), List.of("sam:secret"));
-
-        assertThat(trust.test(new Sender(null, CredentialsFile.basic("\uFEFFsam:secret"), null)))
-                .isTrue();
-        assertThat(trust.test(new Sender(null, CredentialsFile.basic("\uFEFFsam:guess"), null)))
-                .isFalse();
-    }
-
     @Test
     @DisabledOnOs(value = OS.MAC, disabledReason = "loopback has only one address")
     void an_unknown_caller_is_refused_and_counted_whatever_its_headers_say() throws IOException {
