@@ -295,7 +295,7 @@ class StartScriptTest {
     @Test
     void short_commands_share_an_archive_to_which_each_adds_its_classes_once() throws Exception {
         String main = Main.class.getName().replace('.', '/');
-        String answer = Class.forName("io.rollcall.server.cli.remote.DocumentReader")
+        String answer = Class.forName("io.rollcall.server.protocol.v1.document.Documents")
                 .getName()
                 .replace('.', '/');
         buildArchive("commands-17-", main, "help");

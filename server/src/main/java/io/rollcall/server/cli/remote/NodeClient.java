@@ -14,6 +14,7 @@ import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.OptionValue;
 import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.logging.Words;
+import io.rollcall.server.protocol.v1.document.Documents;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
@@ -172,7 +173,7 @@ public record NodeClient(
     /** Converts an answer of these nodes. */
     public <T extends Record> T as(Class<T> type, JsonNode answer) {
         try {
-            return DocumentReader.read(answer, type);
+            return Documents.read(answer, type);
         } catch (IOException other) {
             throw notRollcall(this, "a document that this command does not know");
         }
@@ -239,6 +240,7 @@ public record NodeClient(
     /** Returns the answer of the first node that gives one. */
     private <T> T first(Function<RegistryAddress, T> exchange) {
         SortedMap<Integer, String> failures = new TreeMap<>();
+        boolean allLackRoute = true;
         int start = answering.get() == NONE ? firstAlive() : answering.get();
         for (int tried = 0; tried < addresses.size(); tried++) {
             int index = (start + tried) % addresses.size();
@@ -251,9 +253,11 @@ public record NodeClient(
                     throw failed;
                 }
                 failures.put(index, failed.getMessage());
+                allLackRoute &= failed.problem() == ProblemCode.NO_SUCH_PATH;
             }
         }
-        throw new CommandFailedException(String.join("; ", failures.values()));
+        throw new CommandFailedException(String.join("; ", failures.values()))
+                .withProblem(allLackRoute ? ProblemCode.NO_SUCH_PATH : ProblemCode.OTHER);
     }
 
     /**
@@ -297,14 +301,14 @@ public record NodeClient(
     private static Answer read(RegistryAddress address, RegistryHttp.Answer answer) {
         JsonNode json;
         try {
-            json = DocumentReader.parse(answer.body());
+            json = Documents.parse(answer.body());
         } catch (IOException noJson) {
             throw notRollcall(address, answer.status() + " and no JSON");
         }
         ProblemCode problem = answer.problem();
         boolean isUnknownPath = problem == ProblemCode.NO_SUCH_PATH;
         if (answer.status() / 100 != 2 && (!(json.has("detail") || json.has(STATE)) || isUnknownPath)) {
-            throw notRollcall(address, Integer.toString(answer.status()));
+            throw notRollcall(address, Integer.toString(answer.status())).withProblem(problem);
         }
         return new Answer(answer.status(), problem, json);
     }

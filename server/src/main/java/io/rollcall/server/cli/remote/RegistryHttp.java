@@ -16,6 +16,7 @@ import io.rollcall.server.platform.SystemEnvironment;
 import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ReceivedProblem;
 import io.rollcall.server.platform.logging.Words;
+import io.rollcall.server.protocol.v1.document.Documents;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -87,8 +88,7 @@ public final class RegistryHttp {
 
         private Optional<String> detail() {
             try {
-                return Optional.ofNullable(
-                                DocumentReader.parse(body).path("detail").textValue())
+                return Optional.ofNullable(Documents.parse(body).path("detail").textValue())
                         .map(text -> Excerpt.of(Words.printable(text), 300));
             } catch (IOException noJson) {
                 return Optional.empty();
