@@ -4,6 +4,7 @@ import io.rollcall.server.platform.http.reply.ProblemException;
 import java.text.ParseException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.glassfish.grizzly.http.HttpRequestPacket;
@@ -20,9 +21,9 @@ public record AcceptedTypes(List<AcceptableMediaType> ranges) {
 
     /** Whether the header {@code Accept-Encoding} of a request permits gzip. */
     public static boolean acceptsGzip(HttpRequestPacket request) {
-        String encoding = request.getHeader(Header.AcceptEncoding);
-        return encoding != null
-                && encoding.contains("gzip")
+        String encoding =
+                Objects.toString(request.getHeader(Header.AcceptEncoding), "").toLowerCase(Locale.ROOT);
+        return encoding.contains("gzip")
                 && !(encoding.contains(";") && GZIP_REFUSED.matcher(encoding).find());
     }
 

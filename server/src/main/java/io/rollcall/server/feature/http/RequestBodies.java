@@ -1,5 +1,9 @@
 package io.rollcall.server.feature.http;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.GzipInput;
 import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ProblemException;
@@ -7,16 +11,21 @@ import io.rollcall.server.platform.http.route.BodyLimit;
 import io.rollcall.server.registry.format.Rendering;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
 import java.util.Locale;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.glassfish.grizzly.http.server.Request;
+import org.glassfish.grizzly.http.util.ContentType;
 import org.jspecify.annotations.Nullable;
 
 /** Decompresses request bodies, within the limit of their route, and converts them to UTF-8. */
 public final class RequestBodies {
-    private static final Pattern CHARSET = Pattern.compile("charset *= *\"?([A-Za-z0-9_-]+)", Pattern.CASE_INSENSITIVE);
+    private static final Pattern XML_ENCODING = Pattern.compile("<\\?xml[^>]*\\sencoding");
+
+    /** Enough for an XML declaration. */
+    private static final int DECLARATION_BYTES = 100;
 
     private RequestBodies() {}
 
@@ -57,28 +66,43 @@ public final class RequestBodies {
     }
 
     private static byte[] inUtf8(byte[] plain, @Nullable String contentType) {
-        boolean declares = plain.length > 5 && plain[0] == '<' && plain[1] == '?';
-        if (contentType == null || declares) {
+        String name = contentType == null
+                ? null
+                : ContentType.getCharsetFromContentType(
+                        contentType.toLowerCase(Locale.ROOT).replace(" ", ""));
+        if (name == null || name.isEmpty() || declaresEncoding(plain)) {
             return plain;
         }
-        Matcher charset = CHARSET.matcher(contentType);
-        if (!charset.find()) {
-            return plain;
+        try {
+            Charset charset = Charset.forName(name);
+            // UTF-8 includes ASCII, and the parsers check it.
+            return charset.equals(UTF_8) || charset.equals(US_ASCII)
+                    ? plain
+                    : charset.newDecoder()
+                            .decode(ByteBuffer.wrap(plain))
+                            .toString()
+                            .getBytes(UTF_8);
+        } catch (IllegalArgumentException unknown) {
+            throw new ProblemException(
+                    ProblemCode.UNSUPPORTED_MEDIA_TYPE,
+                    "the charset '" + Excerpt.of(name) + "' is unknown; send UTF-8");
+        } catch (CharacterCodingException broken) {
+            throw ProblemException.badRequest("the body is not in the charset that its header names");
         }
-        return switch (charset.group(1).toUpperCase(Locale.ROOT)) {
-            case "UTF-8", "UTF8", "US-ASCII" -> plain;
-            case "ISO-8859-1" -> new String(plain, StandardCharsets.ISO_8859_1).getBytes(StandardCharsets.UTF_8);
-            default ->
-                throw new ProblemException(
-                        ProblemCode.UNSUPPORTED_MEDIA_TYPE, "a body is UTF-8, or ISO-8859-1 where its charset says so");
-        };
+    }
+
+    /** The declaration wins, because HTTP libraries add a default charset to the header. */
+    private static boolean declaresEncoding(byte[] body) {
+        return XML_ENCODING
+                .matcher(new String(body, 0, Math.min(body.length, DECLARATION_BYTES), US_ASCII))
+                .lookingAt();
     }
 
     private static byte[] inflated(byte[] body, @Nullable String contentEncoding, int most) {
         if (contentEncoding == null || contentEncoding.equalsIgnoreCase("identity")) {
             return body;
         }
-        if (!contentEncoding.equalsIgnoreCase("gzip")) {
+        if (!contentEncoding.equalsIgnoreCase("gzip") && !contentEncoding.equalsIgnoreCase("x-gzip")) {
             throw new ProblemException(
                     ProblemCode.UNSUPPORTED_ENCODING, "a body may be plain or Content-Encoding: gzip");
         }

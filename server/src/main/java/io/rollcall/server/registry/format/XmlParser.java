@@ -8,10 +8,9 @@ import io.rollcall.client.wire.MalformedDocumentException;
 import java.io.ByteArrayInputStream;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.StandardCharsets;
-import java.util.Locale;
-import java.util.Set;
+import java.nio.charset.Charset;
+import java.nio.charset.IllegalCharsetNameException;
+import java.nio.charset.UnsupportedCharsetException;
 import javax.xml.stream.Location;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamException;
@@ -19,7 +18,7 @@ import javax.xml.stream.XMLStreamReader;
 import org.codehaus.stax2.XMLInputFactory2;
 import org.jspecify.annotations.Nullable;
 
-/** The configuration of Woodstox for received documents: its limits, and the encodings that are read. */
+/** The configuration of Woodstox for received documents: its limits, and a strict check of the encoding. */
 final class XmlParser {
     /** Maximum length of a text, in UTF-16 units, even if the parser returns it in several parts. */
     static final int MAX_TEXT = Json.LONGEST_TEXT;
@@ -30,9 +29,6 @@ final class XmlParser {
     private static final int MAX_ATTRIBUTES = 16;
     /** Limits hash collisions: Woodstox's name table takes quadratic time if an attacker chooses colliding names. */
     private static final int MAX_ELEMENTS = 2_048;
-
-    private static final Set<String> ENCODINGS =
-            Set.of("UTF-8", "UTF8", "ISO-8859-1", "ISO8859-1", "LATIN1", "US-ASCII", "ASCII");
 
     private static final WstxInputFactory FACTORY = factory();
 
@@ -64,27 +60,22 @@ final class XmlParser {
         } catch (XMLStreamException broken) {
             throw malformed(broken, broken.getLocation());
         }
-        requireEncoding(reader.getCharacterEncodingScheme(), reader.getLocation());
-        requireEncoding(reader.getEncoding(), reader.getLocation());
-        if (!"ISO-8859-1".equalsIgnoreCase(reader.getEncoding())) {
-            requireUtf8(xml);
-        }
+        requireEncoding(xml, reader.getEncoding());
         return reader;
     }
 
-    private static void requireEncoding(@Nullable String encoding, Location location) {
-        if (encoding != null && !ENCODINGS.contains(encoding.toUpperCase(Locale.ROOT))) {
-            throw malformed(
-                    "the encoding is '" + Excerpt.of(encoding) + "'; only UTF-8 and ISO-8859-1 are read", location);
-        }
-    }
-
     /** Woodstox accepts overlong encodings and encoded surrogates, which give one text many spellings. */
-    private static void requireUtf8(byte[] xml) {
+    private static void requireEncoding(byte[] xml, String encoding) {
         ByteBuffer in = ByteBuffer.wrap(xml);
-        CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
-        if (decoder.decode(in, CharBuffer.allocate(xml.length), true).isError()) {
-            throw malformed("invalid UTF-8 at byte " + in.position(), null);
+        try {
+            if (Charset.forName(encoding)
+                    .newDecoder()
+                    .decode(in, CharBuffer.allocate(xml.length), true)
+                    .isError()) {
+                throw malformed("invalid " + encoding + " at byte " + in.position(), null);
+            }
+        } catch (UnsupportedCharsetException | IllegalCharsetNameException unknown) {
+            throw malformed("the encoding '" + Excerpt.of(encoding) + "' is unknown", null);
         }
     }
 

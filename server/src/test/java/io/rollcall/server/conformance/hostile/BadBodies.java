@@ -292,9 +292,7 @@ final class BadBodies {
                 "application/jsonx",
                 "multipart/form-data",
                 "application/x-www-form-urlencoded",
-                "application/json; charset=utf-16",
                 "application/json;charset=\"UTF-7\"",
-                "application/xml; charset=utf-32",
                 "application/json; charset=nix")) {
             rows.add(415, type, BadRequest.post(type).body(body));
         }

@@ -8,8 +8,12 @@ import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.HttpConnection;
 import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.RawRequest;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -242,5 +246,56 @@ class ToleratedRequestsTest {
         assertThat(send("GET " + ready).expect(503).text())
                 .contains("\"status\":\"OUT_OF_SERVICE\"", "the first sync has not ended");
         assertThat(send("GET /actuator/health/liveness").expect(200).text()).isEqualTo("{\"status\":\"UP\"}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "ISO-8859-1   | ;charset=ISO-8859-1      | <?xml version='1.0'?>",
+                "ISO-8859-1   | ; Charset=\"latin1\"     | ``",
+                "ISO-8859-1   | ``                       | <?xml version='1.0' encoding='latin1'?>",
+                "ISO-8859-1   | ;charset=UTF-8           | <?xml version='1.0' encoding='ISO-8859-1'?>",
+                "UTF-8        | ;charset=ISO-8859-1      | <?xml version='1.0' encoding='UTF-8'?>",
+                "UTF-8        | ;charset=US-ASCII        | ``",
+                "windows-1252 | ;charset=windows-1252    | ``",
+                "windows-1252 | ``                       | <?xml version='1.0' encoding='windows-1252'?>",
+                "UTF-16       | ``                       | <?xml version='1.0' encoding='UTF-16'?>"
+            })
+    void xml_is_read_in_the_encoding_of_its_declaration_or_else_of_its_header(
+            String charset, String parameter, String declaration) {
+        String xml = declaration
+                + InstanceBody.up("ORDERS", "o-1").xml().replaceFirst("</instance>", "<sid>caf\u00e9</sid>$0");
+        node.cancel(KEY);
+
+        RawRequest.line("POST /eureka/apps/ORDERS HTTP/1.1")
+                .header("Host", "localhost")
+                .header("Content-Type", "application/xml" + parameter)
+                .body(xml.getBytes(Charset.forName(charset)))
+                .sendTo(node)
+                .expect(204);
+
+        assertThat(node.stored(KEY).encoded().instance().labels().sid()).isEqualTo("caf\u00e9");
+    }
+
+    @Test
+    void gzip_has_other_spellings() throws IOException {
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (GZIPOutputStream out = new GZIPOutputStream(packed)) {
+            out.write(InstanceBody.up("ORDERS", "o-1").json().getBytes(StandardCharsets.UTF_8));
+        }
+
+        RawRequest.line("POST /eureka/apps/ORDERS HTTP/1.1")
+                .header("Host", "localhost")
+                .header("Content-Type", "application/json")
+                .header("Content-Encoding", "X-Gzip")
+                .body(packed.toByteArray())
+                .sendTo(node)
+                .expect(204);
+        assertThat(send("GET /eureka/apps", "Accept-Encoding: GZIP").header("Content-Encoding"))
+                .isEqualTo("gzip");
+        assertThat(send("GET /eureka/apps", "Accept-Encoding: GZIP;Q=0").header("Content-Encoding"))
+                .isEmpty();
     }
 }

@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.v1.page;
 
+import io.rollcall.server.feature.http.AcceptedTypes;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.route.ContextPath;
@@ -18,7 +19,6 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
@@ -85,8 +85,7 @@ public final class PageFiles {
         if (isCurrent) {
             return response.build();
         }
-        boolean isGzip = Objects.toString(request.getHeader("Accept-Encoding"), "")
-                .matches("(?i).*\\bgzip *(,.*|; *q=(1|0\\.0*[1-9]).*)?");
+        boolean isGzip = AcceptedTypes.acceptsGzip(request.getRequest());
         byte[] content = isGzip ? file.gzip : file.plain;
         return response.header("Content-Type", TYPES.get(name.substring(name.indexOf('.') + 1)))
                 .header("Content-Encoding", isGzip ? "gzip" : null)
