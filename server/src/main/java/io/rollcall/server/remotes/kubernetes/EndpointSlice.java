@@ -1,77 +1,66 @@
 package io.rollcall.server.remotes.kubernetes;
 
-import static io.rollcall.server.remotes.kubernetes.JsonValues.eachField;
-import static io.rollcall.server.remotes.kubernetes.JsonValues.field;
-
-import com.fasterxml.jackson.core.JsonParser;
-import io.rollcall.client.wire.Json;
-import java.io.IOException;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
-/** The parts of a Kubernetes EndpointSlice that the mapping needs. Only the constructors write the fields. */
+/** The parts of a Kubernetes EndpointSlice that the mapping needs. Only {@link ListPage}'s mapper writes the fields. */
 final class EndpointSlice {
     String namespace = "";
     String service = "";
+
+    @JsonProperty
     String addressType = "";
+
     List<NamedPort> ports = List.of();
+
+    @JsonProperty
     List<Endpoint> endpoints = List.of();
 
-    EndpointSlice(JsonParser json) throws IOException {
-        eachField(json, key -> {
-            switch (key) {
-                case "metadata" -> eachField(json, name -> readMetadata(name, json));
-                case "addressType" -> addressType = Json.text(json);
-                case "ports" -> ports = NamedPort.readTcp(json);
-                case "endpoints" -> endpoints = JsonValues.list(json, Endpoint::new);
-                default -> {}
-            }
-        });
+    @JsonProperty
+    void setMetadata(ObjectMeta metadata) {
+        namespace = metadata.namespace;
+        service = metadata.labels.getOrDefault("kubernetes.io/service-name", "");
     }
 
-    private void readMetadata(String key, JsonParser json) throws IOException {
-        switch (key) {
-            case "namespace" -> namespace = Json.text(json);
-            case "labels" -> field(json, "kubernetes.io/service-name", () -> service = Json.text(json));
-            default -> {}
-        }
+    @JsonProperty
+    void setPorts(List<NamedPort> all) {
+        ports = NamedPort.tcp(all);
     }
+
+    /** With {@code publishNotReadyAddresses}, {@code ready} is true even for a failing or terminating pod. */
+    record Conditions(@Nullable Boolean ready, @Nullable Boolean serving, boolean terminating) {}
 
     /** One pod, or another address of a Service. A missing text is empty. */
     static final class Endpoint {
         String address = "";
         String pod = "";
-        String zone = "";
-        private boolean isReady = true;
-        private boolean isServing = true;
-        private boolean isTerminating;
 
-        private Endpoint(JsonParser json) throws IOException {
-            eachField(json, key -> {
-                switch (key) {
-                    case "addresses" -> address = JsonValues.firstText(json);
-                    case "targetRef" -> field(json, "name", () -> pod = Json.text(json));
-                    case "zone" -> zone = Json.text(json);
-                    case "conditions" -> eachField(json, condition -> readCondition(condition, json));
-                    default -> {}
-                }
-            });
+        @JsonProperty
+        String zone = "";
+
+        @JsonProperty
+        Conditions conditions = new Conditions(null, null, false);
+
+        @JsonProperty
+        void setAddresses(List<String> all) {
+            address = all.isEmpty() ? "" : all.get(0);
         }
 
-        /** With {@code publishNotReadyAddresses}, {@code ready} is true even for a failing or terminating pod. */
-        private void readCondition(String condition, JsonParser json) throws IOException {
-            switch (condition) {
-                case "ready" -> isReady = !Json.text(json).equals("false");
-                case "serving" -> isServing = !Json.text(json).equals("false");
-                case "terminating" -> isTerminating = Json.text(json).equals("true");
-                default -> {}
-            }
+        @JsonProperty
+        void setTargetRef(ObjectMeta target) {
+            pod = target.name;
         }
 
         PodState state() {
-            if (isTerminating) {
+            boolean isServing = Objects.requireNonNullElse(conditions.serving, true);
+            if (conditions.terminating) {
                 return isServing ? PodState.TERMINATING : PodState.STOPPED;
             }
-            return isReady && isServing ? PodState.READY : PodState.NOT_READY;
+            return Objects.requireNonNullElse(conditions.ready, true) && isServing
+                    ? PodState.READY
+                    : PodState.NOT_READY;
         }
     }
 }

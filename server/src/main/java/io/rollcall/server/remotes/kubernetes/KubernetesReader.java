@@ -1,5 +1,6 @@
 package io.rollcall.server.remotes.kubernetes;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.internal.net.OutgoingRequest;
 import io.rollcall.client.tls.TokenFile;
 import io.rollcall.client.wire.Excerpt;
@@ -100,7 +101,7 @@ public final class KubernetesReader {
         services.forEach(page -> page.addItemsTo(checksum));
         checksum.update(unread.toString().getBytes(StandardCharsets.UTF_8));
         return new Reading(checksum.getValue(), () -> new ServiceMapping(source, maxBytes)
-                .map(items(services, KubernetesService::new), items(slices, EndpointSlice::new), unread));
+                .map(items(services, KubernetesService.class), items(slices, EndpointSlice.class), unread));
     }
 
     private record OpenRequest(NamespaceLists lists, Supplier<Answer> answer) {}
@@ -134,8 +135,8 @@ public final class KubernetesReader {
         return unread;
     }
 
-    private static <T> List<T> items(List<ListPage> pages, Json.Reading<T> item) {
-        return pages.stream().flatMap(page -> page.items(item).stream()).toList();
+    private static <T> List<T> items(List<ListPage> pages, Class<T> type) {
+        return pages.stream().flatMap(page -> page.items(type).stream()).toList();
     }
 
     private OpenRequest start(NamespaceLists lists, Optional<String> token) {
@@ -167,11 +168,9 @@ public final class KubernetesReader {
     /** Returns the message of a Kubernetes Status, or an empty text for any other body. */
     private static String message(byte[] body) {
         try {
-            return Json.readObject(body, json -> {
-                StringBuilder message = new StringBuilder();
-                JsonValues.field(json, "message", () -> message.append(Json.text(json)));
-                return message.toString();
-            });
+            return Json.<JsonNode>readObject(body, ListPage.MAPPER::readTree)
+                    .path("message")
+                    .asText("");
         } catch (MalformedDocumentException noStatus) {
             return "";
         }

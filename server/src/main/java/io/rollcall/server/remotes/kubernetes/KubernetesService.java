@@ -1,20 +1,15 @@
 package io.rollcall.server.remotes.kubernetes;
 
-import static io.rollcall.server.remotes.kubernetes.JsonValues.eachField;
-import static io.rollcall.server.remotes.kubernetes.JsonValues.field;
-
-import com.fasterxml.jackson.core.JsonParser;
-import io.rollcall.client.wire.Json;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.server.registry.ReservedMetadata;
-import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The parts of a Kubernetes Service that the mapping needs. Only the constructor writes the fields. */
+/** The parts of a Kubernetes Service that the mapping needs. Only {@link ListPage}'s mapper writes the fields. */
 final class KubernetesService {
     private static final String METADATA = "rollcall/metadata.";
 
@@ -33,33 +28,34 @@ final class KubernetesService {
     String annotatedPort = "";
     String annotatedApplication = "";
 
-    KubernetesService(JsonParser json) throws IOException {
-        eachField(json, part -> {
-            switch (part) {
-                case "metadata" -> eachField(json, key -> readMetadata(key, json));
-                case "spec" -> eachField(json, key -> readSpec(key, json));
-                case "status" -> field(json, "loadBalancer", () -> field(json, "ingress", () -> readIngress(json)));
-                default -> {}
-            }
-        });
+    static final class Spec {
+        @JsonProperty
+        String type = "";
+
+        @JsonProperty
+        String externalTrafficPolicy = "";
+
+        @JsonProperty
+        List<String> ipFamilies = List.of();
+
+        @JsonProperty
+        List<NamedPort> ports = List.of();
     }
 
-    private void readMetadata(String key, JsonParser json) throws IOException {
-        switch (key) {
-            case "namespace" -> namespace = Json.text(json);
-            case "name" -> name = Json.text(json);
-            case "annotations" -> eachField(json, annotation -> readAnnotation(annotation, json));
-            default -> {}
-        }
+    @JsonProperty
+    void setMetadata(ObjectMeta given) {
+        namespace = given.namespace;
+        name = given.name;
+        given.annotations.forEach(this::readAnnotation);
     }
 
-    private void readAnnotation(String key, JsonParser json) throws IOException {
+    private void readAnnotation(String key, String value) {
         if (key.equals("rollcall/application")) {
-            annotatedApplication = Json.text(json).strip();
+            annotatedApplication = value.strip();
         } else if (key.equals("rollcall/port")) {
-            annotatedPort = Json.text(json).strip();
+            annotatedPort = value.strip();
         } else if (key.startsWith(METADATA) && isAdmitted(key.substring(METADATA.length()))) {
-            metadata.put(key.substring(METADATA.length()), Json.text(json));
+            metadata.put(key.substring(METADATA.length()), value);
         } else if (key.startsWith("rollcall/")) {
             ignoredAnnotation = key;
         }
@@ -69,25 +65,22 @@ final class KubernetesService {
         return ADMITTED.contains(name) || !ReservedMetadata.isReserved(name);
     }
 
-    private void readSpec(String key, JsonParser json) throws IOException {
-        switch (key) {
-            case "type" -> type = Json.text(json);
-            case "externalTrafficPolicy" -> hasLocalTraffic = Json.text(json).equals("Local");
-            case "ipFamilies" -> firstIpFamily = JsonValues.firstText(json);
-            case "ports" -> ports = NamedPort.readTcp(json);
-            default -> {}
-        }
+    @JsonProperty
+    void setSpec(Spec spec) {
+        type = spec.type;
+        hasLocalTraffic = spec.externalTrafficPolicy.equals("Local");
+        firstIpFamily = spec.ipFamilies.isEmpty() ? firstIpFamily : spec.ipFamilies.get(0);
+        ports = NamedPort.tcp(spec.ports);
     }
 
-    private void readIngress(JsonParser json) throws IOException {
-        loadBalancers = JsonValues.list(json, KubernetesService::readAddress);
-        loadBalancers.removeIf(String::isEmpty);
-    }
-
-    private static String readAddress(JsonParser json) throws IOException {
-        Map<String, String> ingress = new HashMap<>();
-        eachField(json, key -> ingress.put(key, json.getValueAsString("")));
-        return ingress.getOrDefault("ip", ingress.getOrDefault("hostname", ""));
+    @JsonProperty
+    void setStatus(JsonNode status) {
+        loadBalancers = status.at("/loadBalancer/ingress")
+                .valueStream()
+                .map(ingress ->
+                        ingress.path("ip").asText(ingress.path("hostname").asText("")))
+                .filter(address -> !address.isEmpty())
+                .toList();
     }
 
     String application() {

@@ -1,16 +1,29 @@
 package io.rollcall.server.remotes.kubernetes;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.rollcall.client.wire.Json;
 import io.rollcall.client.wire.MalformedDocumentException;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.Checksum;
 
 /** One page of a Kubernetes list. Its items are parsed only on demand, because most readings find no change. */
 final class ListPage {
+    /** Builds no tree of a list, which would take several times its heap. Kubernetes writes some empty values as null. */
+    static final ObjectMapper MAPPER = JsonMapper.builder()
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .defaultSetterInfo(JsonSetter.Value.construct(Nulls.SKIP, Nulls.SKIP))
+            .build();
+
     private final byte[] body;
     private String kind = "";
     private String next = "";
@@ -39,7 +52,7 @@ final class ListPage {
                 kind = Json.text(json);
             } else if (key.equals("metadata")) {
                 hasMetadata = true;
-                JsonValues.field(json, "continue", () -> next = Json.text(json));
+                next = MAPPER.<JsonNode>readTree(json).path("continue").asText("");
             } else if (key.equals("items") && hasMetadata && !kind.isEmpty()) {
                 itemsOffset = (int) json.currentTokenLocation().getByteOffset();
                 return;
@@ -57,11 +70,13 @@ final class ListPage {
         checksum.update(body, itemsOffset, body.length - itemsOffset);
     }
 
-    <T> List<T> items(Json.Reading<T> item) {
-        return Json.readObject(body, json -> {
-            List<T> items = new ArrayList<>();
-            JsonValues.field(json, "items", () -> items.addAll(JsonValues.list(json, item)));
-            return items;
-        });
+    static final class Items<T> {
+        @JsonProperty
+        List<T> items = List.of();
+    }
+
+    <T> List<T> items(Class<T> type) {
+        JavaType page = MAPPER.getTypeFactory().constructParametricType(Items.class, type);
+        return Json.<Items<T>>readObject(body, json -> MAPPER.readValue(json, page)).items;
     }
 }

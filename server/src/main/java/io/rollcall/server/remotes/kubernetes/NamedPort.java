@@ -1,40 +1,30 @@
 package io.rollcall.server.remotes.kubernetes;
 
-import com.fasterxml.jackson.core.JsonParser;
-import io.rollcall.client.wire.Json;
-import java.io.IOException;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.Locale;
 
-/** A port of a Service or of an EndpointSlice. Only the constructor writes the fields. */
+/** A port of a Service or of an EndpointSlice. Only {@link ListPage}'s mapper writes the fields. */
 final class NamedPort {
     /** May be empty if the Service has only this port. */
+    @JsonProperty
     String name = "";
 
+    @JsonProperty("port")
     int number;
-
     /** 0 for none. */
+    @JsonProperty
     int nodePort;
 
-    private String protocol = "TCP";
-    private String appProtocol = "";
+    @JsonProperty
+    String protocol = "TCP";
 
-    private NamedPort(JsonParser json) throws IOException {
-        JsonValues.eachField(json, field -> {
-            switch (field) {
-                case "name" -> name = Json.text(json);
-                case "port" -> number = json.getValueAsInt();
-                case "nodePort" -> nodePort = json.getValueAsInt();
-                case "protocol" -> protocol = Json.text(json);
-                case "appProtocol" -> appProtocol = Json.text(json);
-                default -> {}
-            }
-        });
-    }
+    @JsonProperty
+    String appProtocol = "";
 
-    /** Reads a list of ports, and returns the TCP ports that have a number. */
-    static List<NamedPort> readTcp(JsonParser json) throws IOException {
-        return JsonValues.list(json, NamedPort::new).stream()
+    /** Returns the TCP ports that have a number. */
+    static List<NamedPort> tcp(List<NamedPort> all) {
+        return all.stream()
                 .filter(port -> port.protocol.equals("TCP") && port.number > 0)
                 .toList();
     }
