@@ -1,12 +1,13 @@
 package io.rollcall.server.node;
 
+import io.rollcall.client.internal.net.AnswerHead;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Port;
 import io.rollcall.client.wire.EurekaJson;
-import java.io.BufferedReader;
+import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.io.InputStreamReader;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -29,15 +30,14 @@ final class WarmUpClient implements AutoCloseable {
     private static final String LENGTH = "Content-Length:";
 
     private final Socket socket;
-    private final BufferedReader in;
+    private final InputStream in;
     private int next;
 
     WarmUpClient(int port, Duration patience) throws IOException {
         socket = new Socket(InetAddress.getLoopbackAddress(), port);
         socket.setTcpNoDelay(true);
         socket.setSoTimeout((int) patience.toMillis());
-        // In this charset, a body has as many characters as bytes.
-        in = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.ISO_8859_1));
+        in = new BufferedInputStream(socket.getInputStream());
     }
 
     /** Sends registrations, one renewal and one read of each kind, and returns the number of requests. */
@@ -81,25 +81,11 @@ final class WarmUpClient implements AutoCloseable {
     private void send(String method, String path, String rest) throws IOException {
         String request = method + " /eureka/apps/" + path + HEADERS + rest;
         socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
-        String status = line();
-        if (!status.startsWith("HTTP/1.1 2")) {
-            throw new IOException("the node answered " + status);
+        AnswerHead head = AnswerHead.read(in);
+        if (head.status() / 100 != 2) {
+            throw new IOException("the node answered " + head.status());
         }
-        int length = 0;
-        for (String header = line(); !header.isEmpty(); header = line()) {
-            if (header.regionMatches(true, 0, LENGTH, 0, LENGTH.length())) {
-                length = Integer.parseInt(header.substring(LENGTH.length()).strip());
-            }
-        }
-        in.skip(length);
-    }
-
-    private String line() throws IOException {
-        String line = in.readLine();
-        if (line == null) {
-            throw new IOException("the node closed the connection");
-        }
-        return line;
+        in.skipNBytes(Long.parseLong(head.headers().getOrDefault("Content-Length", "0")));
     }
 
     @Override

@@ -11,7 +11,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** A blocking request that gets exactly one answer, whatever happens to its thread. Thread-safe. */
+/**
+ * A blocking request that gets exactly one answer, whatever happens to its thread. The server's timers share no class with it,
+ * because each would need an option: this one repeats, and that of the peers has two stages and a queue. Thread-safe.
+ */
 final class TimedRequest {
     private final Supplier<Answer> request;
     private final Consumer<Answer> whenAnswered;

@@ -39,7 +39,7 @@ public record AnswerHead(int status, boolean isHttp11, Map<String, String> heade
     }
 
     /** Reads up to the first byte of the body, and skips interim answers. */
-    static AnswerHead read(InputStream connection) throws IOException {
+    public static AnswerHead read(InputStream connection) throws IOException {
         InputStream in = new LimitedInputStream(connection, MAX_BYTES);
         try {
             AnswerHead head;

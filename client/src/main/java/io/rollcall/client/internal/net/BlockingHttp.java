@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An HTTP/1.1 client that connects through {@link KnownHosts}. The JDK's client resolves the name for each request, and
- * cannot send a name in {@code Host} to an IP address. A library with that ability would be a new dependency of each
- * application.
+ * sends a name in {@code Host} to an IP address only with a property of the whole JVM. A library with that ability would
+ * be a new dependency of each application.
  *
  * <p>A request blocks its thread until the server answers. The caller sets the time limit: an interrupt ends the
  * request and closes its connection. Redirects are not followed. Thread-safe.

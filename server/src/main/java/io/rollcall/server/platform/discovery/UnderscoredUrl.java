@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /**
  * An http URL whose host name contains an underscore, as is common with Docker Compose. {@link java.net.URI} finds no
- * host in it, and Java's HTTP client refuses it. Both accept the URL with an IP address instead of the name.
+ * host in it, but accepts the URL with an IP address instead of the name.
  */
 public record UnderscoredUrl(String start, String host, String end) {
     private static final Pattern FORM =

@@ -8,7 +8,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The request of an HTTP check, and the status of its response. The body is not read. */
+/**
+ * The request of an HTTP check, and the status of its response. The body is not read. The client's {@code AnswerHead} is more
+ * lenient, so with it a check would pass on a malformed status line.
+ */
 final class ResponseHead {
     /** Largest head, including all interim responses. */
     static final int MAX_BYTES = 16 << 10;
