@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /** Reads the configuration file: YAML, or lines of the form {@code key=value}. */
 final class ConfigFile {
-    private static final int MAX_BYTES = 4 << 20;
+    static final int MAX_BYTES = 4 << 20;
 
     private ConfigFile() {}
 

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.LoaderOptions;
 
 /**
  * Reads a configuration file in YAML. It reads single tokens because the type of the key decides what a value means:
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class YamlFile {
     private static final YAMLFactory YAML = YAMLFactory.builder()
+            .loaderOptions(limits())
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .enable(YAMLParser.Feature.EMPTY_STRING_AS_NULL)
             .build();
@@ -39,6 +41,12 @@ final class YamlFile {
         this.parser = parser;
         this.source = source;
         this.warnings = warnings;
+    }
+
+    private static LoaderOptions limits() {
+        LoaderOptions options = new LoaderOptions();
+        options.setCodePointLimit(ConfigFile.MAX_BYTES);
+        return options;
     }
 
     /** Returns the values by key name, and adds a warning for each ignored part. */

@@ -1,17 +1,18 @@
 package io.rollcall.server.platform.files;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
+import java.io.Reader;
+import java.io.StringWriter;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.yaml.snakeyaml.reader.UnicodeReader;
 
 /**
  * A text file that people edit. It is UTF-8, or UTF-16 if it starts with that byte order mark. Byte order marks are
@@ -39,26 +40,13 @@ public final class TextFile {
     }
 
     private static TextFile of(byte[] bytes) throws IOException {
-        Charset charset = charset(bytes);
-        // None of these encodings yields more characters than bytes.
-        CharBuffer out = CharBuffer.allocate(bytes.length);
-        boolean broken =
-                charset.newDecoder().decode(ByteBuffer.wrap(bytes), out, true).isError();
-        String text = out.flip().toString();
-        if (broken) {
-            // The question mark stands for the broken character, which may be the first of its line.
-            long line = (text + "?").lines().count();
-            throw new IOException("the file is not text in " + charset + " (line " + line + "); save it as UTF-8");
+        StringWriter text = new StringWriter();
+        try (Reader in = new UnicodeReader(new ByteArrayInputStream(bytes))) {
+            in.transferTo(text);
+        } catch (CharacterCodingException broken) {
+            throw new IOException("the file is not text in UTF-8; save it as UTF-8", broken);
         }
-        return new TextFile(text);
-    }
-
-    private static Charset charset(byte[] bytes) {
-        return switch (bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar()) {
-            case 0xFFFE -> StandardCharsets.UTF_16LE;
-            case 0xFEFF -> StandardCharsets.UTF_16BE;
-            default -> StandardCharsets.UTF_8;
-        };
+        return new TextFile(text.toString());
     }
 
     /** Returns the text without byte order marks. */

@@ -188,4 +188,12 @@ class ConfigFileTest {
                         .get(Keys.PORT))
                 .isEqualTo(1);
     }
+
+    @Test
+    void a_file_may_have_nearly_4_mib() throws IOException {
+        String comments = ("#" + "x".repeat(98) + "\n").repeat(40_000);
+
+        assertThat(config("name: a\n" + comments + "port: 1\nbind: 127.0.0.1").get(Keys.PORT))
+                .isOne();
+    }
 }

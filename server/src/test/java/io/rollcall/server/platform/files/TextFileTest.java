@@ -39,12 +39,12 @@ class TextFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"\n", "\r\n", "\r"})
-    void text_in_another_encoding_is_refused_with_its_line(String end) throws IOException {
+    void text_in_another_encoding_is_refused(String end) throws IOException {
         Path file = file(("one" + end + "zw\u00F6lf" + end).getBytes(StandardCharsets.ISO_8859_1));
 
         assertThatThrownBy(() -> TextFile.read(file, 100))
                 .isExactlyInstanceOf(IOException.class)
-                .hasMessage("the file is not text in UTF-8 (line 2); save it as UTF-8");
+                .hasMessage("the file is not text in UTF-8; save it as UTF-8");
     }
 
     @Test

@@ -6,13 +6,11 @@ import java.io.BufferedReader;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.reader.UnicodeReader;
 
 /**
  * The lines of a text that may be compressed, be UTF-16, begin with a byte order mark, or have other line ends, as a
@@ -42,12 +40,7 @@ final class BackupLines implements AutoCloseable {
                 throw new IOException("its first bytes are damaged: " + broken.getMessage());
             }
         }
-        Charset charset =
-                switch (start(plain)) {
-                    case 0xFEFF, 0xFFFE -> StandardCharsets.UTF_16;
-                    default -> StandardCharsets.UTF_8;
-                };
-        return new BackupLines(new BufferedReader(new InputStreamReader(plain, charset.newDecoder()), 1 << 16));
+        return new BackupLines(new BufferedReader(new UnicodeReader(plain), 1 << 16));
     }
 
     /** Returns the first two bytes, and leaves them in the stream. */
