@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
@@ -19,6 +18,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.glassfish.jersey.uri.UriComponent;
 
 /**
  * A loopback HTTP server that receives the OpenID provider's redirect of the browser. Any web page can send requests to
@@ -68,13 +68,9 @@ final class RedirectListener implements AutoCloseable {
     }
 
     private static Map<String, String> parameters(URI target) {
-        return Stream.of(Objects.toString(target.getRawQuery(), "").split("&", -1))
-                .map(parameter -> parameter.split("=", 2))
-                .filter(pair -> pair.length == 2)
+        return UriComponent.decodeQuery(target, true).entrySet().stream()
                 .collect(Collectors.toMap(
-                        pair -> pair[0],
-                        pair -> URLDecoder.decode(pair[1], StandardCharsets.UTF_8),
-                        (first, later) -> first));
+                        Map.Entry::getKey, values -> values.getValue().get(0)));
     }
 
     private static void reply(HttpExchange exchange, int status, String text) throws IOException {

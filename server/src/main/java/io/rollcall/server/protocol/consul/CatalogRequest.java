@@ -6,11 +6,8 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.feature.http.AcceptedTypes;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.route.ContextPath;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -44,7 +41,8 @@ record CatalogRequest(HttpRequestPacket request, Map<String, List<String>> param
 
     /** Reads a request whose query is well encoded. Throws a {@link ProblemException} if it asks for what is not supported. */
     static CatalogRequest of(HttpRequestPacket request, Predicate<Namespace> isRemote) {
-        CatalogRequest asked = new CatalogRequest(request, parameters(request.getQueryString()), null);
+        CatalogRequest asked =
+                new CatalogRequest(request, UriComponent.decodeQuery(request.getQueryString(), true), null);
         FIXED.forEach((name, allowed) -> require(name, asked.values(name), allowed));
         require(PARTITION_HEADER, asked.headers(PARTITION_HEADER), DEFAULT);
         Namespace remote = asked.remote("datacenter", isRemote, asked.remote("dc", isRemote, null));
@@ -63,20 +61,6 @@ record CatalogRequest(HttpRequestPacket request, Map<String, List<String>> param
             }
         }
         return named;
-    }
-
-    private static Map<String, List<String>> parameters(@Nullable String query) {
-        if (query == null) {
-            return Map.of();
-        }
-        Map<String, List<String>> parameters = new HashMap<>();
-        for (String pair : query.split("&", -1)) {
-            String[] parts = pair.split("=", 2);
-            parameters
-                    .computeIfAbsent(URLDecoder.decode(parts[0], StandardCharsets.UTF_8), name -> new ArrayList<>())
-                    .add(parts.length == 1 ? "" : URLDecoder.decode(parts[1], StandardCharsets.UTF_8));
-        }
-        return parameters;
     }
 
     private static void require(String name, List<String> values, String allowed) {

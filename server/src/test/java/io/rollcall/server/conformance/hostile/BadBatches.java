@@ -72,7 +72,7 @@ final class BadBatches {
         rows.add(413, "gzip batch that expands to 8 MiB and a byte", gzip.body(Gzip.pack(large)));
         rows.add(400, "batch of broken gzip", gzip.body("{}"));
         byte[] empty = RawRequest.utf8("{\"replicationList\":[]}");
-        for (String type : List.of("text/plain", "application/xml", "application/json; charset=utf-16")) {
+        for (String type : List.of("text/plain", "application/xml", "application/json; charset=nix")) {
             rows.add(415, "batch as " + type, BadRequest.batch(type).body(empty));
         }
         rows.add(

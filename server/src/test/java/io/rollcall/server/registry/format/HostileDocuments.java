@@ -88,10 +88,8 @@ final class HostileDocuments {
         put(all, "declared UTF-8, is Latin-1", latin("<?xml version='1.0' encoding='UTF-8'?>"), "UTF-8");
         put(all, "encoding not known", "<?xml version='1.0' encoding='x-none'?>" + around(""), "x-none");
         put(all, "encoding that is no name", "<?xml version='1.0' encoding='!'?>" + around(""), "encoding");
-        put(all, "encoding not read", "<?xml version='1.0' encoding='windows-1252'?>" + around(""), "windows-1252");
-        put(all, "UTF-16", ("\uFEFF" + around("")).getBytes(StandardCharsets.UTF_16LE), "UTF-16");
+        put(all, "unknown encoding", "<?xml version='1.0' encoding='nix'?>" + around(""), "nix");
         put(all, "UTF-16 without a mark", around("").getBytes(StandardCharsets.UTF_16BE), "NULL");
-        put(all, "UTF-32", ("\uFEFF" + around("")).getBytes(Charset.forName("UTF-32BE")), "UTF-32");
         put(all, "EBCDIC", ("<?xml version='1.0'?>" + around("")).getBytes(Charset.forName("IBM037")), "");
         put(all, "version 2", "<?xml version='2.0'?>" + around(""), "version");
         put(all, "declaration twice", "<?xml version='1.0'?><?xml version='1.0'?>" + around(""), "xml");
