@@ -50,7 +50,9 @@ class RecipesTest {
         try (LocalNode old = new LocalNode("nacos.port=" + port)) {
             old.register(Backends.in("dev", Backends.at("ORDERS", "10.0.0.1:80", "10.0.0.1", 80)));
             try (LocalNode node = new LocalNode(
-                    "remotes=old-dev=http://127.0.0.1:" + port + "/nacos namespace=dev", "fallback=dev=+old-dev")) {
+                    "remotes=old-dev=http://127.0.0.1:" + port + "/nacos namespace=dev",
+                    "fallback=dev=+old-dev",
+                    "fallback-except-persistent=false")) {
                 awaitIds(node, "/ns/dev/eureka/apps", "10.0.0.1:80");
 
                 node.register(Backends.in("dev", Backends.at("ORDERS", "moved", "10.0.0.2", 80)));

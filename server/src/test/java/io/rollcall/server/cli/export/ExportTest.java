@@ -398,8 +398,11 @@ class ExportTest {
     void export_import_and_diff_take_no_joined_instance_for_an_own_one() {
         register(target, "shop&port=1");
         register(target, "db&port=3&ephemeral=false");
-        try (LocalNode joining =
-                new LocalNode("nacos.port=0", "remotes=old=" + nacosUrl(target), "fallback=public=+old")) {
+        try (LocalNode joining = new LocalNode(
+                "nacos.port=0",
+                "remotes=old=" + nacosUrl(target),
+                "fallback=public=+old",
+                "fallback-except-persistent=false")) {
             register(joining, "shop&port=2");
             register(joining, "db&port=4&ephemeral=false");
             Eventually.asserted(() -> {
