@@ -19,7 +19,7 @@ certManager:
 tls:
   # A Secret with tls.key, tls.crt and ca.crt.
   existingSecret: ""
-  # Another such Secret for the Raft port, which admits every certificate of its CA.
+  # Another such Secret for the Raft port, if others can get a certificate for the nodes' names from your CA.
   raftSecret: ""
   # A Secret whose ca.crt signs the certificates with which clients log in.
   clientCaSecret: ""

@@ -5,7 +5,7 @@
 {{- $issuers := dict "-tls" ($issuer | default $own) }}
 {{- if not (and $issuer (.Values.tls).raftSecret) }}
 {{- if $issuer }}{{ $_ := set $issuers "-raft-tls" $own }}{{ end }}
-# This installation has a CA of its own, because the Raft port admits every certificate of its CA.
+# This installation has a CA of its own, because a shared issuer may give others a certificate for the nodes' names.
 apiVersion: cert-manager.io/v1
 kind: Issuer
 {{ include "rollcall.metadata" (dict "root" . "suffix" "-self-signed") }}

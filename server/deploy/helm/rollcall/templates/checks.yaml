@@ -25,9 +25,6 @@
   {{- if and (.Values.tls).existingSecret (.Values.certManager).enabled }}
     {{- fail "set either tls.existingSecret or certManager.enabled" }}
   {{- end }}
-  {{- if and (.Values.tls).existingSecret (not .Values.tls.raftSecret) (not .Values.networkPolicy.enabled) }}
-    {{- fail "without networkPolicy, each certificate of your CA opens the Raft port: set tls.raftSecret to a certificate whose CA signs only for Rollcall" }}
-  {{- end }}
 {{- else if $secrets }}
   {{- fail "access, clusterSecret and tls.raftSecret need tls.existingSecret or certManager.enabled" }}
 {{- end }}

@@ -16,6 +16,7 @@ import io.rollcall.raft.model.PeerSecurity.MutualTls;
 import io.rollcall.raft.model.RaftSettings;
 import io.rollcall.raft.model.StoreStatus;
 import io.rollcall.raft.model.StoreStatus.State;
+import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TcpProxy;
 import io.rollcall.testkit.TestAuthority;
 import io.rollcall.testkit.TestIdentity;
@@ -48,6 +49,28 @@ public class TlsTest {
     public static MutualTls identity(Path directory, String name) {
         TestIdentity made = TestIdentity.create(directory, name);
         return new MutualTls(made.key(), made.certificate(), made.certificate());
+    }
+
+    @Test
+    void a_new_member_whose_host_only_raft_add_names_joins() {
+        TestAuthority company = TestAuthority.create(directory, "company");
+        TestIdentity old = company.issue("old");
+        TestIdentity added = company.issue("added", "ip:" + INSIDE, 300);
+        try (Stores stores = new Stores(directory, 2)
+                .with(new MutualTls(old.key(), old.certificate(), company.certificate()))
+                .startAll()) {
+            eventually(stores.follower(), register("x"));
+            Member member = new Member("n2", INSIDE, Ports.free());
+            RaftStore store = stores.with(new MutualTls(added.key(), added.certificate(), company.certificate()))
+                    .start(
+                            "n2",
+                            List.of(stores.members().get(0), stores.members().get(1), member));
+
+            stores.eventuallyChange(leader -> leader.add(member));
+
+            eventually(store, register("y"));
+            assertThat(store.get(Stores.key("x"))).isNotNull();
+        }
     }
 
     @Test

@@ -164,6 +164,7 @@ final class Move {
                 "--cluster-secret-file=" + secret,
                 "--tls.trusted-file=" + setup.logins.authority().certificate(),
                 "--peers=" + forAll(i -> "https://127.0.0.1:" + ports.get(i)),
+                "--insecure=true",
                 "--raft.members=" + forAll(i -> NodeGroup.NAMES.get(i) + "@127.0.0.1:" + ports.get(3 + i)));
     }
 

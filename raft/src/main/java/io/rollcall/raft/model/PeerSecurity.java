@@ -21,7 +21,7 @@ public sealed interface PeerSecurity {
      *
      * @param privateKey in PEM, without a password
      * @param certificates this member's own first; it must contain the member's host
-     * @param trusted authorities that sign only certificates of members
+     * @param trusted authorities that sign the members' certificates
      */
     record MutualTls(Path privateKey, Path certificates, Path trusted) implements PeerSecurity {}
 }

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.apache.ratis.client.impl.ClientProtoUtils;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -75,7 +76,7 @@ public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousPro
         this.server = server;
         this.settings = factory.settings();
         this.hosts = factory.hosts();
-        this.wire = factory.wire();
+        this.wire = factory.wire(this::memberHosts);
         this.guard = factory.guard();
         this.durable = new DurableAnswers(server, settings.groupDirectory());
         this.requests = new MemberRequests(server, this, durable, factory);
@@ -145,6 +146,14 @@ public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousPro
             calls.putIfAbsent(member.id(), new AtomicBoolean());
             links.computeIfAbsent(peer.getId(), id -> link(member)).moveTo(member.host(), member.port());
         }
+    }
+
+    /** The hosts in the settings, and those of the members that this one has learned of since. */
+    private List<String> memberHosts() {
+        return Stream.concat(
+                        settings.members().stream().map(Member::host),
+                        links.values().stream().map(MemberLink::host))
+                .toList();
     }
 
     private MemberLink link(Member member) {

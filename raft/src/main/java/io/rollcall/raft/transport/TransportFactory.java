@@ -5,8 +5,10 @@ import io.rollcall.raft.model.RaftSettings;
 import io.rollcall.raft.transport.link.PlainWire;
 import io.rollcall.raft.transport.link.TlsWire;
 import io.rollcall.raft.transport.link.Wire;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
@@ -55,9 +57,9 @@ public record TransportFactory(
         return parameters;
     }
 
-    Wire wire() {
+    Wire wire(Supplier<List<String>> memberHosts) {
         return tls.<Wire>map(files -> new TlsWire(
-                        files.identity().keyManager(), files.trusted().trustManager(), TIMING))
+                        files.identity().keyManager(), files.trusted().trustManager(), memberHosts, TIMING))
                 .orElseGet(() -> new PlainWire(TIMING));
     }
 

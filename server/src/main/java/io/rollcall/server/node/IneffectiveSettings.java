@@ -4,7 +4,6 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.cluster.Peers;
 import io.rollcall.server.cluster.settings.IneffectiveSetting;
-import io.rollcall.server.cluster.settings.IneffectiveSetting.Cause;
 import io.rollcall.server.cluster.settings.SettingsExchange;
 import io.rollcall.server.feature.Feature;
 import io.rollcall.server.feature.NodeContext;
@@ -15,7 +14,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -59,7 +57,6 @@ final class IneffectiveSettings {
         found.addAll(exchange.differences());
         found.addAll(disk.findings());
         found.addAll(unused());
-        publicByName().ifPresent(found::add);
         parts.forEach(part -> found.addAll(part.notInEffect()));
         return found;
     }
@@ -71,20 +68,6 @@ final class IneffectiveSettings {
             unused = known;
         }
         return known;
-    }
-
-    private Optional<IneffectiveSetting> publicByName() {
-        return Optional.ofNullable(node.access())
-                .flatMap(access -> access.credentials().proofs().publicByName())
-                .map(
-                        line -> new IneffectiveSetting(
-                                Cause.WIDE_ACCESS,
-                                Keys.ACCESS_FILE.name(),
-                                "Within the last hour, a caller of node "
-                                        + node.config().get(Keys.NAME)
-                                        + " got rights in the default namespace, because its group or Kubernetes namespace is named public.",
-                                "The line is '" + line + "'.",
-                                "Rename it at your provider. If the rights are intended, add a line that names public in place of the placeholder."));
     }
 
     /** An operator must learn this at the start, before clients use an empty node. */

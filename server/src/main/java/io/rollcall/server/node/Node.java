@@ -1,6 +1,7 @@
 package io.rollcall.server.node;
 
 import io.rollcall.client.loop.Loop;
+import io.rollcall.client.tls.CertificateNames;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.record.NodeId;
@@ -39,7 +40,6 @@ import io.rollcall.server.platform.http.route.Route;
 import io.rollcall.server.platform.http.workers.Workers;
 import io.rollcall.server.platform.issuers.Issuers;
 import io.rollcall.server.platform.measurement.MetricPage;
-import io.rollcall.server.platform.tls.CertificateNames;
 import io.rollcall.server.platform.tls.CertificateWarnings;
 import io.rollcall.server.platform.tls.TlsFiles;
 import io.rollcall.server.platform.tls.TlsReport;

@@ -67,6 +67,17 @@ public final class RaftConfig {
             throw new InvalidConfigException("raft.tls-key-file, raft.tls-certificates-file and raft.tls-trusted-file"
                     + " go together; give all three, or none");
         }
-        return config.get(Keys.INSECURE) ? PeerSecurity.INSECURE : PeerSecurity.LOOPBACK_ONLY;
+        if (config.get(Keys.INSECURE)) {
+            return PeerSecurity.INSECURE;
+        }
+        boolean needsLogins = config.get(Keys.ACCESS_FILE).isPresent()
+                && !config.get(Keys.ACCESS_ANONYMOUS).equals("all");
+        if (needsLogins && config.get(Keys.RAFT_MEMBERS).size() > 1) {
+            throw new InvalidConfigException(config.named(Keys.RAFT_MEMBERS)
+                    + ": each user of this machine could change persistent entries through the Raft port, without a"
+                    + " login. Set raft.tls-key-file, raft.tls-certificates-file and raft.tls-trusted-file, whose files"
+                    + " 'rollcall init' writes, or permit it with --insecure");
+        }
+        return PeerSecurity.LOOPBACK_ONLY;
     }
 }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -101,17 +102,24 @@ public final class Permissions {
                     : refuse(caller, Namespace.shown(change.key()).toString(), Identity.EXPIRED);
         }
         if (change instanceof Change.Register register) {
-            return refusal(caller, identity, register.incoming().instance());
+            Instance incoming = register.incoming().instance();
+            return refusal(caller, identity, incoming, () -> hasSameAddresses(stored.apply(change.key()), incoming));
         }
         if (change instanceof Change.SetMode move && move.mode() == Mode.PERSISTENT) {
             // A persistent entry would keep a foreign virtual address for ever.
             LiveInstance present = stored.apply(move.key());
             return present == null
                     ? null
-                    : refusal(caller, identity, present.encoded().instance());
+                    : refusal(caller, identity, present.encoded().instance(), () -> false);
         }
         String why = change instanceof Change.Restore ? identity.refusal(Role.ADMIN, Namespace.of(change.key())) : null;
         return why == null ? null : refuse(caller, Namespace.shown(change.key()).toString(), why);
+    }
+
+    private static boolean hasSameAddresses(@Nullable LiveInstance present, Instance incoming) {
+        Function<Instance, List<?>> addresses =
+                each -> List.of(each.vips(), each.hostName(), each.ipAddr(), each.port(), each.securePort());
+        return present != null && addresses.apply(present.encoded().instance()).equals(addresses.apply(incoming));
     }
 
     private @Nullable String whyNot(Caller caller, InstanceKey key) {
@@ -140,12 +148,13 @@ public final class Permissions {
     }
 
     /** Checks the virtual addresses of an instance. */
-    private Outcome.@Nullable Refused refusal(Caller caller, Identity identity, Instance instance) {
+    private Outcome.@Nullable Refused refusal(
+            Caller caller, Identity identity, Instance instance, BooleanSupplier isListed) {
         AccessControl control = access;
         if (control == null || caller.isEurekaServer()) {
             return null;
         }
-        VipRules.Foreign foreign = control.vips().check(identity, StoredName.of(instance.key()), instance.vips());
+        VipRules.Foreign foreign = control.vips().check(identity, instance, isListed);
         if (!foreign.refused().isEmpty()) {
             return refuse(caller, Namespace.shown(instance.key()).toString(), foreign.refusal(identity));
         }

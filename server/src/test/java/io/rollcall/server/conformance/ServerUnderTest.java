@@ -53,6 +53,6 @@ public final class ServerUnderTest {
     }
 
     private static String start(String... settings) {
-        return LocalNode.with(settings).on(TIME).start().serviceUrl();
+        return LocalNode.with(settings).on(TIME).start().trustingEurekaServers().serviceUrl();
     }
 }

@@ -312,7 +312,6 @@ class ChartValuesTest {
             certManager.enabled=true | access.existingSecret must
             certManager.issuerRef.name=a | need certManager.enabled
             access.existingSecret=a | need tls.existingSecret
-            tls.existingSecret=a,access.existingSecret=a,clusterSecret.existingSecret=a,networkPolicy.enabled=false | tls.raftSecret
             autoscaling.enabled=true | only by command
             replicas=5,replicaCount=7 | set only one
             podLabels.app\\.kubernetes\\.io/name=a | the selectors use it

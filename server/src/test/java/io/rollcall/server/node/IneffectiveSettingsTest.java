@@ -13,7 +13,6 @@ import io.rollcall.server.registry.routing.Backends;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -234,18 +233,6 @@ class IneffectiveSettingsTest {
 
             assertThat(raisedGauges(node)).contains("hidden_remote");
             assertThat(node.get("/page/findings").text()).contains("Rename the remote");
-        }
-    }
-
-    @Test
-    void replication_that_only_the_loopback_address_permits_is_reported_for_an_hour() {
-        try (LocalNode node = new LocalNode()) {
-            node.post("/eureka/peerreplication/batch/", "{\"replicationList\":[]}")
-                    .expect(200);
-            assertEverywhere(node, "wide_access", "each client of a proxy can replicate");
-
-            node.pass(Duration.ofHours(1));
-            assertThat(raisedGauges(node)).isEmpty();
         }
     }
 }

@@ -25,6 +25,7 @@ import io.rollcall.server.platform.tls.TlsFiles;
 import io.rollcall.server.protocol.peers.PeersFeature;
 import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.Change;
+import io.rollcall.server.registry.EurekaPeerRequests;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.persistent.MemoryStore;
 import io.rollcall.server.registry.persistent.PersistentEntries;
@@ -91,6 +92,7 @@ public class LocalNode implements HttpTarget, AutoCloseable {
     public volatile @Nullable ClusterReport cluster;
 
     private volatile boolean isPaused;
+    private volatile boolean trustsEurekaServers;
 
     /** How a node differs from the usual one. */
     public static final class Setup {
@@ -188,6 +190,12 @@ public class LocalNode implements HttpTarget, AutoCloseable {
                         node -> Feature.Part.of(more.apply(node.http().workers().executor(WorkerPool.RESPONSES)))));
     }
 
+    /** Lets the test replicate as a Eureka server, although the node has no {@code eureka-peers} to call. */
+    public LocalNode trustingEurekaServers() {
+        trustsEurekaServers = true;
+        return this;
+    }
+
     protected LocalNode(Setup setup) {
         Map<String, String> settings = new TreeMap<>(DEFAULTS);
         settings.putAll(setup.inRealTime ? Map.of() : VIRTUAL_DEFAULTS);
@@ -204,6 +212,11 @@ public class LocalNode implements HttpTarget, AutoCloseable {
             @Override
             public ClusterReport addTo(ClusterReport report) {
                 return Objects.requireNonNullElse(cluster, report);
+            }
+
+            @Override
+            public boolean trusts(EurekaPeerRequests.Sender sender) {
+                return trustsEurekaServers;
             }
         });
         PatientEnvironment environment = setup.inRealTime

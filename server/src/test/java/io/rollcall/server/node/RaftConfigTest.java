@@ -7,6 +7,7 @@ import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -38,7 +39,8 @@ class RaftConfigTest {
                 "false|raft.members=a@127.0.0.1:1 tls.key-file=f tls.certificates-file=f",
                 "false|raft.members=a@10.0.0.5:1 access.file=f insecure=true raft.bind=0.0.0.0",
                 "true|raft.members=a@127.0.0.1:1",
-                "true|raft.members=a@127.0.0.1:1,b@127.0.0.1:2 access.file=f",
+                "true|raft.members=a@127.0.0.1:1,b@127.0.0.1:2 access.file=f insecure=true",
+                "true|raft.members=a@127.0.0.1:1,b@127.0.0.1:2 access.file=f access.anonymous=all",
                 "true|raft.members=a@10.0.0.5:1 access.file=f raft.tls-key-file=f raft.tls-certificates-file=f"
                         + " raft.tls-trusted-file=f"
             })
@@ -50,5 +52,15 @@ class RaftConfigTest {
 
         assertThat(RaftConfig.settings(Config.of(settings)).orElseThrow().opensPort(false))
                 .isEqualTo(opens);
+    }
+
+    @Test
+    void members_with_logins_need_tls_on_loopback_too() {
+        Config config =
+                Config.of(Map.of("name", "a", "raft.members", "a@127.0.0.1:1,b@127.0.0.1:2", "access.file", "f"));
+
+        assertThatThrownBy(() -> RaftConfig.settings(config))
+                .isInstanceOf(InvalidConfigException.class)
+                .hasMessageContainingAll("without a login", "raft.tls-key-file", "rollcall init");
     }
 }

@@ -149,6 +149,10 @@ public final class VirtualNode {
                 "peers=" + ofAll(VirtualNode::url),
                 "raft.members=" + ofAll(member -> member.name + "@127.0.0.1:" + member.raftPort));
         settings.putAll(ownSettings);
+        if (settings.containsKey("access.file")) {
+            // The store is in memory, so there is no Raft port to protect.
+            settings.putIfAbsent("insecure", "true");
+        }
         LocalNode.Setup setup = LocalNode.with(settings)
                 .on(cluster.time)
                 .store(store)

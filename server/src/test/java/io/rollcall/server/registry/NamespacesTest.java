@@ -26,8 +26,9 @@ class NamespacesTest {
     private static final Namespace DEV = new Namespace("dev");
 
     @AutoClose
-    private final LocalNode node =
-            new LocalNode("http.context-path=/registry", "limits.instances-per-namespace=12", "limits.instances=2000");
+    private final LocalNode node = new LocalNode(
+                    "http.context-path=/registry", "limits.instances-per-namespace=12", "limits.instances=2000")
+            .trustingEurekaServers();
 
     private HttpAnswer register(String prefix, String app, String id, String query) {
         return node.post(prefix + "/eureka/apps/" + app + query, InstanceBody.of(LocalNode.instance(app, id)));

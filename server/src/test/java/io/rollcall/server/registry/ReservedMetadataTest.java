@@ -30,7 +30,7 @@ class ReservedMetadataTest {
     private static final String METADATA = "/eureka/apps/SHOP/shop-1/metadata?";
 
     @AutoClose
-    private final LocalNode node = new LocalNode();
+    private final LocalNode node = new LocalNode().trustingEurekaServers();
 
     @ParameterizedTest
     @ValueSource(strings = {"rollcall.origin", "rollcall.values", "rollcall.reported", "rollcall.registered-from"})

@@ -157,6 +157,10 @@ public final class MemberLink implements Closeable {
         return progress.get();
     }
 
+    public synchronized String host() {
+        return address.getHostString();
+    }
+
     /** Ends the connection if the address is a new one. The next request goes there. */
     public synchronized void moveTo(String host, int port) {
         InetSocketAddress moved = InetSocketAddress.createUnresolved(host, port);

@@ -1,11 +1,17 @@
 package io.rollcall.raft.transport.link;
 
+import io.rollcall.client.tls.CertificateNames;
+import io.rollcall.client.wire.Excerpt;
 import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
@@ -14,8 +20,12 @@ import javax.net.ssl.TrustManager;
 /**
  * TLS 1.3 with certificates on both sides. The caller names the protocol in its first message (ALPN), from which the
  * called member tells members from browsers and scanners.
+ *
+ * @param memberHosts the hosts of the known members. A caller's certificate must name one, because its CA may sign for
+ *     other programs too
  */
-public record TlsWire(KeyManager keys, TrustManager trusted, Wire.Timing timing) implements Wire {
+public record TlsWire(KeyManager keys, TrustManager trusted, Supplier<List<String>> memberHosts, Wire.Timing timing)
+        implements Wire {
     private static final String PROTOCOL = "rollcall-raft";
 
     /** A new context for each connection, so that no session outlives the certificates that began it. */
@@ -55,6 +65,13 @@ public record TlsWire(KeyManager keys, TrustManager trusted, Wire.Timing timing)
             socket.startHandshake();
         } catch (IOException failed) {
             throw isMember.get() ? failed : new IOException("a connection that is not from a member", failed);
+        }
+        CertificateNames names =
+                CertificateNames.of((X509Certificate) socket.getSession().getPeerCertificates()[0]);
+        if (memberHosts.get().stream().noneMatch(names::include)) {
+            throw new SSLHandshakeException(
+                    "its certificate names no member's host. It " + Excerpt.of(names.toString(), 300)
+                            + ". If that is a member, add it to raft.members here, or issue a certificate for its host");
         }
         return socket;
     }

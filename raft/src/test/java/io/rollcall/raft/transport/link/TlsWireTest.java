@@ -8,6 +8,7 @@ import io.rollcall.client.tls.IdentityFiles;
 import io.rollcall.client.tls.TrustedFile;
 import io.rollcall.raft.RaftLogLines;
 import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.TestAuthority;
 import io.rollcall.testkit.TestIdentity;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -44,9 +45,14 @@ class TlsWireTest {
     }
 
     private static TlsWire wire(TestIdentity identity, TestIdentity trusted) throws Exception {
+        return wire(identity, trusted.certificate(), "127.0.0.1");
+    }
+
+    private static TlsWire wire(TestIdentity identity, Path trusted, String memberHost) throws Exception {
         return new TlsWire(
                 IdentityFiles.open(identity.key(), identity.certificate()).keyManager(),
-                TrustedFile.open(trusted.certificate()).trustManager(),
+                TrustedFile.open(trusted).trustManager(),
+                () -> List.of(memberHost),
                 Members.PATIENT);
     }
 
@@ -81,6 +87,27 @@ class TlsWireTest {
                     logged,
                     "it refuses the certificate of this member");
         }
+    }
+
+    @Test
+    void a_certificate_of_the_same_authority_is_refused_unless_it_names_the_host_of_a_member() throws Exception {
+        TestAuthority company = TestAuthority.create(folder, "company");
+        String member = "rollcall-0.rollcall-nodes.registry.svc";
+        int port = members.port(wire(company.issue("called"), company.certificate(), member), Members.ECHO)
+                .number();
+        TestIdentity shop = company.issue("shop", "dns:*.shop.svc,dns:*.registry.svc", 300);
+        TestIdentity pod = company.issue("pod", "dns:*.rollcall-nodes.registry.svc", 300);
+
+        try (RaftLogLines logged = new RaftLogLines()) {
+            assertRefused(
+                    members.link(wire(shop, company.certificate(), member), port),
+                    IOException.class,
+                    logged,
+                    "its certificate names no member's host. It is for *.shop.svc");
+        }
+        assertThat(answer(members.link(wire(pod, company.certificate(), member), port)
+                        .request(0, new byte[3])))
+                .hasSize(3);
     }
 
     /** Connects until the port logs the reason, as members do. The alert that names it may be lost with its connection. */

@@ -1,11 +1,11 @@
 package io.rollcall.server.cli.doctor;
 
+import io.rollcall.client.tls.CertificateNames;
 import io.rollcall.raft.model.Member;
 import io.rollcall.server.feature.Finding;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.Keys;
-import io.rollcall.server.platform.tls.CertificateNames;
 import io.rollcall.server.platform.tls.CertificateWarnings;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;

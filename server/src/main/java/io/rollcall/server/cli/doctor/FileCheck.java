@@ -57,8 +57,6 @@ record FileCheck(Config config) implements Check {
         AccessFile read = AccessFile.read(file);
         read.unknownSources(file, AccessControl.sources(config)).forEach(line -> found.add(Finding.problem(line)));
         read.warnings(file).forEach(line -> found.add(Finding.note(line)));
-        read.publicByName(file)
-                .forEach(line -> found.add(Finding.note(line, "Reserve the name public at your provider.")));
     }
 
     private void openRaftFiles() {

@@ -26,8 +26,6 @@ public record IneffectiveSetting(Cause cause, String setting, String what, Strin
         DATA_DIR,
         /** A namespace hides the remote of the same name. */
         HIDDEN_REMOTE,
-        /** A caller has got more rights than the operator probably meant. */
-        WIDE_ACCESS,
         /** Answers over UDP can have the wrong source address. */
         DNS_BIND;
 

@@ -99,7 +99,7 @@ public final class HttpCallers {
             throw new ProblemException(
                     ProblemCode.UNKNOWN_EUREKA_PEER,
                     "replicated requests are accepted only from the Eureka servers in eureka-peers, identified by their"
-                            + " credentials or addresses, and in development mode from loopback");
+                            + " credentials or addresses");
         }
         return caller(RequestOrigin.EUREKA_PEER, request);
     }

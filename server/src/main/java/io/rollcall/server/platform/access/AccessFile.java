@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -24,6 +23,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,16 +90,6 @@ public final class AccessFile {
             return Identity.parse(name, condition.fillWithStars(role));
         }
 
-        /** Whether a caller can get rights in the default namespace by the value {@code public} of a placeholder. */
-        boolean takesPublicByName() {
-            String[] scope = role.split("=", 2)[0].split("@", 2);
-            List<String> names = scope.length == 2
-                    ? List.of(scope[1].toLowerCase(Locale.ROOT).split(",", -1))
-                    : List.of();
-            return (names.contains("{ns}") || names.contains("{app}"))
-                    && names.stream().noneMatch(name -> ApplicationPattern.matches(name, Namespace.PUBLIC.name()));
-        }
-
         /**
          * Returns the rights that this line gives to a caller whose claim has this value; empty if the value does not
          * match.
@@ -110,10 +100,26 @@ public final class AccessFile {
 
         private Optional<RoleGrant> grant(String value) {
             try {
-                return condition.fill(role, value).map(RoleGrant::parse);
+                return condition.fill(role, value).map(RoleGrant::parse).flatMap(this::withoutDefaultNamespace);
             } catch (IllegalArgumentException nameTooLong) {
                 return Optional.empty();
             }
+        }
+
+        /** Drops each namespace that a placeholder has turned into {@code public}, because anybody may name a group so. */
+        private Optional<RoleGrant> withoutDefaultNamespace(RoleGrant filled) {
+            if (filled.namespaces().isEmpty()) {
+                return Optional.of(filled);
+            }
+            String[] written = role.split("=", 2)[0].split(",", -1);
+            List<String> kept = IntStream.range(0, written.length)
+                    .filter(i -> !written[i].contains("{")
+                            || !ApplicationPattern.matches(filled.namespaces().get(i), Namespace.PUBLIC.name()))
+                    .mapToObj(filled.namespaces()::get)
+                    .toList();
+            return kept.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(new RoleGrant(filled.role(), filled.patterns(), kept));
         }
 
         @Override
@@ -242,13 +248,6 @@ public final class AccessFile {
                 ? Optional.of(
                         "a pattern of the role probably matches no application; write register=APP,APP or register@NAMESPACE=APP")
                 : Optional.empty();
-    }
-
-    /** Returns a sentence for each line that gives a group named {@code public} rights in the default namespace. */
-    public List<String> publicByName(Path file) {
-        return warnings(file, Rule.class, rule -> Optional.of(
-                        "a group or Kubernetes namespace named public gets rights in the default namespace")
-                .filter(any -> rule.takesPublicByName()));
     }
 
     private <T extends Permit> List<String> warnings(Path file, Class<T> kind, Function<T, Optional<String>> check) {

@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +39,6 @@ public final class ProofLogins {
     private final Cache<HeaderHash, Held> tokens;
     private volatile long tokenBytes;
     private volatile ProofRules rules;
-    private volatile @Nullable PublicByName lastPublicByName;
 
     /** Guarded by this. The timer runs only while tokens are remembered. */
     private boolean hasTimer;
@@ -132,20 +130,8 @@ public final class ProofLogins {
                     .orElseGet(() -> now.refusal(held.proof, valid));
             last = new Decision(now, valid, verdict, held.heapBytesWith(verdict));
             held.last = last;
-            now.publicByName(held.proof)
-                    .ifPresent(line -> lastPublicByName = new PublicByName(now, line, wall.instant()));
         }
         return last.verdict;
-    }
-
-    private record PublicByName(ProofRules rules, String line, Instant at) {}
-
-    /** Returns the last result of {@link ProofRules#publicByName} for the present access file, if it is under an hour old. */
-    public Optional<String> publicByName() {
-        return Optional.ofNullable(lastPublicByName)
-                .filter(last -> last.rules.equals(rules)
-                        && last.at.plus(Duration.ofHours(1)).isAfter(wall.instant()))
-                .map(PublicByName::line);
     }
 
     /** Checks the proof of a sign-in. It stays valid until it expires, even if the issuer's keys change. */

@@ -1,11 +1,8 @@
 package io.rollcall.server.platform.access;
 
 import io.rollcall.client.wire.Excerpt;
-import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.access.proof.Proof;
 import io.rollcall.server.platform.access.proof.ProofStanding;
-import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -79,26 +76,6 @@ final class ProofRules {
         }
         Identity identity = new Identity(shown(proof, name), List.copyOf(grants), true);
         return Optional.of(standing == ProofStanding.Valid.KEEP_ALIVE ? identity.expired() : identity);
-    }
-
-    /** Returns the name of a line that gives a role in the default namespace only because a placeholder is {@code public}. */
-    Optional<String> publicByName(Proof proof) {
-        Map<Role, String> byPlaceholder = new EnumMap<>(Role.class);
-        Set<Role> intended = EnumSet.noneOf(Role.class);
-        for (AccessFile.Rule rule : of(proof.source())) {
-            proof.values(rule.condition().claim()).stream()
-                    .flatMap(value -> rule.grants(value).stream())
-                    .filter(grant -> grant.mayRead(Namespace.PUBLIC))
-                    .forEach(grant -> {
-                        if (rule.takesPublicByName()) {
-                            byPlaceholder.put(grant.role(), rule.name());
-                        } else {
-                            intended.add(grant.role());
-                        }
-                    });
-        }
-        byPlaceholder.keySet().removeAll(intended);
-        return byPlaceholder.values().stream().findFirst();
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.rollcall.server.platform.access;
 
+import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.Vips;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.Namespace;
@@ -9,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +25,7 @@ public record VipRules(boolean isStrict, Credentials credentials, Predicate<Stor
     /**
      * The VIPs that match none of a caller's application patterns, spelled as the caller sent them.
      *
-     * @param tolerated the VIPs that are accepted anyway, because no other identity or application has them. Always
-     *     empty with {@code access.strict-vips}, and for a caller with a token, a certificate or a sign-in
+     * @param tolerated the VIPs that are accepted with a warning, because no other identity or application has them
      */
     public record Foreign(List<String> refused, List<String> tolerated) {
         static final Foreign NONE = new Foreign(List.of(), List.of());
@@ -58,8 +59,13 @@ public record VipRules(boolean isStrict, Credentials credentials, Predicate<Stor
     /**
      * Checks the VIPs of an application that the caller may change. A single grant must cover both the application and
      * all its VIPs.
+     *
+     * @param isListed whether the instance is listed with these VIPs already. It may then register again, so that an
+     *     upgrade or a stricter setting takes no running instance out
      */
-    public Foreign check(Identity caller, StoredName application, Vips vips) {
+    public Foreign check(Identity caller, Instance instance, BooleanSupplier isListed) {
+        StoredName application = StoredName.of(instance.key());
+        Vips vips = instance.vips();
         Namespace namespace = application.namespace();
         Set<String> outside = Set.of();
         for (RoleGrant grant : caller.grants()) {
@@ -78,11 +84,13 @@ public record VipRules(boolean isStrict, Credentials credentials, Predicate<Stor
         List<String> refused = new ArrayList<>();
         List<String> tolerated = new ArrayList<>();
         for (String vip : outside) {
-            boolean isRefused = isStrict
-                    || caller.hasProof()
-                    || belongsToOthers(StoredName.of(namespace, vip), caller)
-                    || belongsToOthers(StoredName.of(namespace, folded(vip)), caller);
-            (isRefused ? refused : tolerated).add(vip);
+            if (belongsToOthers(StoredName.of(namespace, vip), caller)
+                    || belongsToOthers(StoredName.of(namespace, folded(vip)), caller)) {
+                refused.add(vip);
+            } else if (!isOwnAddress(vip, instance)) {
+                boolean isRefused = caller.hasProof() || (isStrict && !isListed.getAsBoolean());
+                (isRefused ? refused : tolerated).add(vip);
+            }
         }
         return new Foreign(refused, tolerated);
     }
@@ -98,6 +106,12 @@ public record VipRules(boolean isStrict, Credentials credentials, Predicate<Stor
                 outside.add(vip);
             }
         }
+    }
+
+    /** Netflix's client, Seata, Helidon and Armeria send {@code HOST:PORT} unless a VIP is configured. */
+    private static boolean isOwnAddress(String vip, Instance instance) {
+        return vip.equals(instance.hostName() + ":" + instance.port().number())
+                || vip.equals(instance.hostName() + ":" + instance.securePort().number());
     }
 
     private boolean belongsToOthers(StoredName name, Identity caller) {

@@ -57,7 +57,7 @@ public final class Keys {
             Key.flag(
                     "insecure",
                     false,
-                    "Lets the node listen beyond loopback without `access.file` or `tls.*`. Configured protection still applies."));
+                    "Lets the node listen beyond loopback without `access.file` or `tls.*`, and Raft without `raft.tls-*`. Configured protection still applies."));
     public static final Key<Optional<Path>> ACCESS_FILE =
             add(file("access.file", "File with the logins, which clients then need. See docs/security.md.")
                     .shared(Key::presence));
@@ -71,7 +71,7 @@ public final class Keys {
             .shared());
     public static final Key<Boolean> ACCESS_STRICT_VIPS = add(Key.flag(
                     "access.strict-vips",
-                    false,
+                    true,
                     "Whether a login with the role `register` may use only virtual addresses that match its patterns.")
             .shared());
     public static final Key<List<Issuer>> ISSUERS = add(Key.parts(
@@ -115,7 +115,7 @@ public final class Keys {
                     "browser.origins",
                     "",
                     "http://host, https://host or either with a port, separated by commas",
-                    "Further origins whose web pages may change the registry, such as the address of a proxy.",
+                    "Further origins whose web pages may use the registry, such as the address of a proxy.",
                     Key.Kind.COMMAS,
                     Keys::origins)
             .shared());
@@ -246,8 +246,8 @@ public final class Keys {
             add(file("raft.tls-key-file", "This member's private key (PEM, unencrypted), for TLS between members."));
     public static final Key<Optional<Path>> RAFT_CERTIFICATES_FILE =
             add(file("raft.tls-certificates-file", "This member's certificate chain (PEM)."));
-    public static final Key<Optional<Path>> RAFT_TRUSTED_FILE = add(
-            file("raft.tls-trusted-file", "Certificate (PEM) of the CA that signs only the members' certificates."));
+    public static final Key<Optional<Path>> RAFT_TRUSTED_FILE =
+            add(file("raft.tls-trusted-file", "Certificate (PEM) of the CA that signs the members' certificates."));
     public static final Key<Duration> RAFT_ELECTION = add(Key.duration(
             "raft.election-timeout",
             "300ms",

@@ -114,7 +114,8 @@ public final class HttpServer implements AutoCloseable {
             insertAfterCodec(new HttpsGate(audit, access, refusals));
         }
         boolean asksWhoCalls = access != null && !access.admitsAnonymous();
-        insertAfterCodec(new BrowserGate(config.get(Keys.BROWSER_ORIGINS), asksWhoCalls, refusals));
+        insertAfterCodec(
+                new BrowserGate(config.get(Keys.BROWSER_ORIGINS), asksWhoCalls, config.isLoopback(), refusals));
         if (requests != null) {
             // Inserted last, so that it sees the refusals of the gates.
             insertAfterCodec(requests);

@@ -1,6 +1,7 @@
 package io.rollcall.server.platform.tls;
 
 import io.rollcall.client.loop.Loop;
+import io.rollcall.client.tls.CertificateNames;
 import io.rollcall.client.tls.CertificatesInUse;
 import io.rollcall.client.tls.IdentityFiles;
 import io.rollcall.client.tls.TrustedFile;

@@ -1,5 +1,6 @@
 package io.rollcall.server.platform.tls;
 
+import io.rollcall.client.tls.CertificateNames;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package io.rollcall.server.protocol.v1;
 
 import static io.rollcall.server.protocol.v1.document.Documents.textOrNull;
 
+import io.rollcall.client.tls.CertificateNames;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.eureka.EurekaPeerView;
 import io.rollcall.replication.peer.ClusterView;
@@ -26,7 +27,6 @@ import io.rollcall.server.platform.issuers.Issuers;
 import io.rollcall.server.platform.logging.StandardStreams;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
-import io.rollcall.server.platform.tls.CertificateNames;
 import io.rollcall.server.protocol.v1.document.ClusterDocument;
 import io.rollcall.server.protocol.v1.document.Documents;
 import jakarta.ws.rs.GET;

@@ -36,7 +36,7 @@ class RefusedAddressesTest {
     private static final Instance WRONG = shop("s", "shop.example", "172.17.0.2");
 
     @AutoClose
-    private final LocalNode node = new LocalNode("name=a", RULE, "nacos.port=0");
+    private final LocalNode node = new LocalNode("name=a", RULE, "nacos.port=0").trustingEurekaServers();
 
     private HttpAnswer post(Instance instance) {
         return node.post("/eureka/apps/SHOP", InstanceBody.of(instance));

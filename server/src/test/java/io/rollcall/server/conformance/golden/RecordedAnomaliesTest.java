@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class RecordedAnomaliesTest {
     @AutoClose
     private final LocalNode node =
-            LocalNode.with().on(new VirtualTime(ServerUnderTest.START)).start();
+            LocalNode.with().on(new VirtualTime(ServerUnderTest.START)).start().trustingEurekaServers();
 
     private HttpAnswer replay(String name) {
         try (RawHttp http = new RawHttp(URI.create(node.serviceUrl()))) {

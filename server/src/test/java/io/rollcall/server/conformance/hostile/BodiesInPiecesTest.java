@@ -20,7 +20,7 @@ class BodiesInPiecesTest {
     private static final RawRequest JSON = BadRequest.post("application/json");
 
     @AutoClose
-    private final LocalNode node = new LocalNode();
+    private final LocalNode node = new LocalNode().trustingEurekaServers();
 
     @Test
     void chunks_may_be_split_anywhere_even_within_their_line_breaks() throws IOException {

@@ -70,7 +70,7 @@ class OverloadTest {
     void requests_are_answered_503_if_the_queue_is_full_and_renewals_continue() throws IOException {
         String items = BadRequest.batchOf(BadRequest.item("Heartbeat", ""));
         CompletableFuture<Void> released = new CompletableFuture<>();
-        try (LocalNode node = new LocalNode()) {
+        try (LocalNode node = new LocalNode().trustingEurekaServers()) {
             register(node, "kept-1").expect(204);
             // Batches have two threads, and a queue for 16.
             for (int i = 0; i < 2; i++) {

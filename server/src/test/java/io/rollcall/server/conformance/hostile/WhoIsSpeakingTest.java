@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks that the replication header is accepted only on nodes that listen on loopback, whatever other headers say. */
+/** Checks that the replication header is accepted only from a known Eureka server, whatever other headers say. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class WhoIsSpeakingTest {
     private static final String EUREKA = "x-netflix-discovery-replication";
@@ -20,10 +20,10 @@ class WhoIsSpeakingTest {
     private static final String OLDER = BadRequest.KEPT + "?lastDirtyTimestamp=5";
 
     @AutoClose
-    private final LocalNode development = new LocalNode();
+    private final LocalNode trusting = new LocalNode().trustingEurekaServers();
 
     @AutoClose
-    private final LocalNode open = new LocalNode("bind=0.0.0.0", "insecure=true");
+    private final LocalNode open = new LocalNode();
 
     private static String all(LocalNode node) {
         return node.getJson("/eureka/apps").text();
@@ -36,28 +36,28 @@ class WhoIsSpeakingTest {
 
     @BeforeAll
     void start() {
-        for (LocalNode node : List.of(development, open)) {
+        for (LocalNode node : List.of(trusting, open)) {
             BadRequest.register("kept-1").sendTo(node).expect(204);
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {EUREKA, "X-Netflix-Discovery-Replication", "X-Replication"})
-    void a_node_on_loopback_accepts_peers_whatever_address_their_headers_state(String header) {
+    void a_known_server_is_accepted_whatever_address_its_headers_state(String header) {
         for (RawRequest request : disguised(RawRequest.of("PUT", OLDER).header(header, "true"))) {
-            request.sendTo(development).expect(409);
+            request.sendTo(trusting).expect(409);
         }
         assertThat(RawRequest.json("POST", BadRequest.BATCH, "{\"replicationList\":[]}")
-                        .sendTo(development)
+                        .sendTo(trusting)
                         .text())
                 .isEqualTo("{\"responseList\":[]}");
-        assertThat(refused(development)).isZero();
+        assertThat(refused(trusting)).isZero();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"TRUE", "True", "1", "yes", "false", "", "true, true", "true;q=1", "\"true\""})
     void any_header_value_except_true_marks_a_client(String value) {
-        for (LocalNode node : List.of(development, open)) {
+        for (LocalNode node : List.of(trusting, open)) {
             long refused = refused(node);
             for (String header : List.of(EUREKA, "X-Replication")) {
                 RawRequest.of("PUT", OLDER).header(header, value).sendTo(node).expect(200);
@@ -83,13 +83,13 @@ class WhoIsSpeakingTest {
 
     @ParameterizedTest
     @MethodSource("writes")
-    void a_node_reachable_from_other_hosts_rejects_and_counts_replicated_requests(RawRequest write) {
+    void replicated_requests_of_a_stranger_are_rejected_and_counted_on_loopback_too(RawRequest write) {
         String before = all(open);
         long refused = refused(open);
         List<RawRequest> requests = disguised(write);
 
         for (RawRequest request : requests) {
-            request.sendTo(open).expectProblem(403, "loopback");
+            request.sendTo(open).expectProblem(403, "eureka-peers");
         }
 
         assertThat(refused(open)).isEqualTo(refused + requests.size());
@@ -112,11 +112,11 @@ class WhoIsSpeakingTest {
         RawRequest renewal = RawRequest.line("PUT " + OLDER + " HTTP/1.1")
                 .header("Host", host)
                 .header(EUREKA, "true");
-        renewal.sendTo(development).expect(409);
+        renewal.sendTo(trusting).expect(409);
         renewal.sendTo(open).expect(403);
 
         RawRequest absolute = RawRequest.of("PUT", "http://" + host + OLDER).header(EUREKA, "true");
-        absolute.sendTo(development).expect(409);
+        absolute.sendTo(trusting).expect(409);
         absolute.sendTo(open).expect(403);
     }
 }

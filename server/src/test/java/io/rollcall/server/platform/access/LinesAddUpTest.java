@@ -2,6 +2,8 @@ package io.rollcall.server.platform.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.Port;
 import io.rollcall.client.model.Vips;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.StoredName;
@@ -79,7 +81,16 @@ class LinesAddUpTest {
                         actions.put(
                                 name + " as " + vip + " and " + secure,
                                 caller.refusalToChange(name) == null
-                                        && vips.check(caller, name, new Vips(vip, secure))
+                                        && vips.check(
+                                                        caller,
+                                                        Instance.of(
+                                                                        name.text(),
+                                                                        "i",
+                                                                        "h",
+                                                                        "10.0.0.1",
+                                                                        new Port(80, true))
+                                                                .withVips(new Vips(vip, secure)),
+                                                        () -> false)
                                                 .refused()
                                                 .isEmpty());
                     }

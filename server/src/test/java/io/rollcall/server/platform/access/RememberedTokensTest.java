@@ -83,31 +83,22 @@ class RememberedTokensTest {
     }
 
     @Test
-    void rights_in_public_by_a_placeholder_are_reported_for_an_hour_unless_another_line_gives_them() {
-        String teams = "teams operate@{ns} sso:sub=e.{ns}";
-        logins.replace(file(teams));
-        assertThat(roles("e.shop")).isEqualTo("operate@shop");
-        assertThat(logins.publicByName()).isEmpty();
+    void a_placeholder_never_yields_the_default_namespace() {
+        logins.replace(file("teams operate@{ns},shared sso:sub=e.{ns}", "prefixes read@{app}* sso:sub=e.{app}"));
+        assertThat(roles("e.shop")).isEqualTo("operate@shop,shared and read@shop*");
+        assertThat(roles("e.public")).isEqualTo("operate@shared");
+        assertThat(roles("e.PubLic")).isEqualTo("operate@shared");
+        assertThat(roles("e.pub")).isEqualTo("operate@pub,shared");
 
-        assertThat(roles("e.public")).isEqualTo("operate@public");
-        assertThat(logins.publicByName()).contains("teams");
-        loop.advance(Duration.ofHours(1));
-        assertThat(logins.publicByName()).isEmpty();
-
-        logins.replace(file(teams, "meant operate@public sso:sub=e.public"));
-        assertThat(roles("e.public")).isEqualTo("operate@public");
-        assertThat(logins.publicByName()).isEmpty();
+        logins.replace(file("teams operate@{ns} sso:sub=e.{ns}", "meant read@public sso:sub=e.public"));
+        assertThat(roles("e.public")).isEqualTo("read@public");
     }
 
     @Test
-    void the_file_names_lines_with_such_a_placeholder_and_with_mistaken_patterns() {
+    void the_file_names_lines_with_mistaken_patterns() {
         AccessFile file =
                 file("a read@{ns} sso:team={ns}", "b read@team-{ns} sso:team={ns}", "c register=dev/SHOP sso:sub=c");
 
-        assertThat(file.publicByName(Path.of("access")))
-                .singleElement()
-                .asString()
-                .startsWith("access, line 1: ");
         assertThat(file.warnings(Path.of("access")))
                 .singleElement()
                 .asString()

@@ -37,7 +37,7 @@ class AbandonedWritesTest {
     private static final RawRequest DRAIN = RawRequest.of("POST", NATIVE + "/drain");
 
     @AutoClose
-    private LocalNode node = new LocalNode("workers=1", "nacos.port=0");
+    private LocalNode node = new LocalNode("workers=1", "nacos.port=0").trustingEurekaServers();
 
     private final InstanceKey key = node.register("SHOP", "shop-1");
 

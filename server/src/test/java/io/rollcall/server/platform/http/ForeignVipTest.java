@@ -2,6 +2,7 @@ package io.rollcall.server.platform.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Vips;
@@ -23,7 +24,8 @@ class ForeignVipTest {
     Path folder = Path.of(".");
 
     private LocalNode node(boolean isStrict) {
-        return new AccessList(folder).add("orders", "register=ORDERS*").node("access.strict-vips=" + isStrict);
+        AccessList access = new AccessList(folder).add("orders", "register=ORDERS*");
+        return isStrict ? access.node() : access.node("access.strict-vips=false");
     }
 
     private static String json(String plain, String secure) {
@@ -76,7 +78,24 @@ class ForeignVipTest {
     }
 
     @Test
-    void without_the_setting_a_free_address_gets_one_warning_and_that_of_an_application_is_refused() {
+    void a_listed_instance_keeps_its_alias_until_it_moves() {
+        try (LocalNode node = node(true)) {
+            Instance listed = LocalNode.instance("ORDERS", "o-1").withVips(new Vips("shop", "shop"));
+            node.register(listed);
+
+            send(node, "POST", EUREKA, json("shop", "shop")).expect(204);
+            send(node, "POST", EUREKA, json("shop,cart", "shop")).expect(403);
+            send(
+                            node,
+                            "POST",
+                            EUREKA,
+                            InstanceBody.of(listed).with("ipAddr", "10.9.9.9").json())
+                    .expect(403);
+        }
+    }
+
+    @Test
+    void with_the_setting_off_a_free_address_gets_one_warning_and_that_of_an_application_is_refused() {
         CapturedLog audit = new CapturedLog("rollcall.audit");
         try (audit;
                 LocalNode node = node(false)) {
@@ -99,7 +118,7 @@ class ForeignVipTest {
     void the_name_of_an_application_in_a_fallback_is_refused_unless_it_is_never_borrowed() {
         try (LocalNode node = new AccessList(folder)
                 .add("orders", "register=ORDERS*")
-                .node("fallback=public=base", "fallback-except=*-DB")) {
+                .node("fallback=public=base", "fallback-except=*-DB", "access.strict-vips=false")) {
             node.register("BASE/CART", "c-1");
             node.register("BASE/CART-DB", "d-1");
             node.override(node.register("BASE/STOCK", "s-1"), InstanceStatus.OUT_OF_SERVICE);

@@ -57,7 +57,7 @@ class HttpApiPageTest {
     Path folder = Path.of(".");
 
     @AutoClose
-    private final LocalNode node = new LocalNode();
+    private final LocalNode node = new LocalNode().trustingEurekaServers();
 
     private final JsonNode description = node.json("/openapi.json");
 

@@ -15,7 +15,7 @@ class NotReadyTest {
     private static final String RENEWAL = "{\"renewals\":[{\"app\":\"SHOP\",\"id\":\"shop-1\"}]}";
 
     @AutoClose
-    private final LocalNode node = new LocalNode();
+    private final LocalNode node = new LocalNode().trustingEurekaServers();
 
     private static void assertRetry(HttpAnswer answer, String words) {
         answer.expectProblem(503, words);

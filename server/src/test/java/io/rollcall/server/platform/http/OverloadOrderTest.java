@@ -30,7 +30,8 @@ class OverloadOrderTest {
             "{\"replicationList\":[{\"appName\":\"ORDERS\",\"id\":\"o-1\",\"action\":\"Heartbeat\"}]}";
 
     private final LongResource slow = new LongResource();
-    private final LocalNode node = new LocalNode(later -> List.of(slow), "workers=1", "limits.queue=2");
+    private final LocalNode node =
+            new LocalNode(later -> List.of(slow), "workers=1", "limits.queue=2").trustingEurekaServers();
 
     /** Blocks until the test releases it. */
     @Path("long")

@@ -273,7 +273,7 @@ class RouteAccessTest {
     @ValueSource(strings = {"X-Replication", "x-netflix-discovery-replication"})
     void a_replicated_change_needs_the_role_of_a_eureka_server(String header) {
         try (LocalNode secured = access.node();
-                LocalNode open = new LocalNode()) {
+                LocalNode open = new LocalNode().trustingEurekaServers()) {
             for (Request request : REQUESTS) {
                 boolean isReplicated = request.kind.equals("register") && request.route.contains("{base}");
                 String kind = isReplicated ? "eureka" : request.kind;
@@ -289,7 +289,7 @@ class RouteAccessTest {
         try (TestProofs proofs = new TestProofs(folder)) {
             ROLES.forEach((name, role) -> proofs.permit(name, role).permit(name, "operate@elsewhere"));
             try (LocalNode secured = proofs.node().start();
-                    LocalNode open = new LocalNode()) {
+                    LocalNode open = new LocalNode().trustingEurekaServers()) {
                 Map<String, Function<RawRequest, HttpAnswer>> clients = new HashMap<>();
                 for (String name : ROLES.keySet()) {
                     clients.put(name, proofs.client(secured, proof, name));

@@ -2,6 +2,7 @@ package io.rollcall.server.platform.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.tls.CertificateNames;
 import io.rollcall.client.tls.IdentityFiles;
 import io.rollcall.client.tls.PemFile;
 import io.rollcall.server.platform.config.Config;

@@ -28,10 +28,10 @@ abstract class FastPathContract {
     static final String ALL_INSTANCES = request("GET", "/eureka/apps", "Accept: application/json", "Connection: close");
 
     @AutoClose
-    final LocalNode lane = new LocalNode();
+    final LocalNode lane = new LocalNode().trustingEurekaServers();
 
     @AutoClose
-    final LocalNode resource = LocalNode.withoutLane();
+    final LocalNode resource = LocalNode.withoutLane().trustingEurekaServers();
 
     final List<LocalNode> nodes = List.of(lane, resource);
 

@@ -42,7 +42,7 @@ class OddRegistrationsTest {
             <metadata><instance-id>i-01</instance-id><ami-id>ami-01</ami-id></metadata></dataCenterInfo></instance>""";
 
     @AutoClose
-    private final LocalNode node = new LocalNode();
+    private final LocalNode node = new LocalNode().trustingEurekaServers();
 
     /** The routes by which an instance can arrive. */
     enum Way {

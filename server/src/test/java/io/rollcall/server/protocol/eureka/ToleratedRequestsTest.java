@@ -30,10 +30,10 @@ class ToleratedRequestsTest {
     private static final String ONE = "/eureka/apps/ORDERS/o-1";
 
     @AutoClose
-    private static final LocalNode WITH_LANE = new LocalNode();
+    private static final LocalNode WITH_LANE = new LocalNode().trustingEurekaServers();
 
     @AutoClose
-    private static final LocalNode WITHOUT_LANE = LocalNode.withoutLane();
+    private static final LocalNode WITHOUT_LANE = LocalNode.withoutLane().trustingEurekaServers();
 
     private final LocalNode node;
 

@@ -35,7 +35,7 @@ class MetricsTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void each_request_counts_once_with_and_without_the_fast_lane(boolean withLane) {
-        try (LocalNode node = LocalNode.of(Map.of(), withLane)) {
+        try (LocalNode node = LocalNode.of(Map.of(), withLane).trustingEurekaServers()) {
             node.register("SHOP", "s-1");
             long start = System.nanoTime();
             for (int i = 0; i < 3; i++) {

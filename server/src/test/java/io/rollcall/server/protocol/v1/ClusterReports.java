@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.v1;
 
+import io.rollcall.client.tls.CertificateNames;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.peer.ClusterView.Link;
 import io.rollcall.replication.peer.ClusterView.Peer;
@@ -11,7 +12,6 @@ import io.rollcall.replication.replica.cluster.KnownNode;
 import io.rollcall.server.cluster.ClusterReport;
 import io.rollcall.server.cluster.EurekaReport;
 import io.rollcall.server.platform.discovery.SourceState;
-import io.rollcall.server.platform.tls.CertificateNames;
 import io.rollcall.server.platform.tls.TlsReport;
 import java.time.Duration;
 import java.time.LocalDate;

@@ -15,7 +15,7 @@ abstract class PersistentInstanceRequests {
     static final String NATIVE = "/api/v1/instances/DB/db-1";
 
     @AutoClose
-    final LocalNode node = new LocalNode("persistent.applications=LEGACY-*, PAPER");
+    final LocalNode node = new LocalNode("persistent.applications=LEGACY-*, PAPER").trustingEurekaServers();
 
     static Instance db() {
         return LocalNode.instance("DB", "db-1");

@@ -1,6 +1,6 @@
 package io.rollcall.server.platform.http.connections;
 
-import io.rollcall.server.platform.tls.CertificateNames;
+import io.rollcall.client.tls.CertificateNames;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.concurrent.atomic.LongAdder;

@@ -1,5 +1,6 @@
 package io.rollcall.server.platform.http.guard;
 
+import io.rollcall.client.wire.Excerpt;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -38,6 +39,24 @@ record PageOrigins(List<String> listed, boolean asksWhoCalls) {
                         + " browser.origins: " + page
                 : "only pages of this node may change this registry, and the browser does not say where this one is"
                         + " from (Origin: " + origin + "); see browser.origins";
+    }
+
+    /** Says why a browser may not read at this value of {@code Host}; null if it may. A proxy may change the port. */
+    @Nullable
+    String refusalToRead(@Nullable String host) {
+        String page = plain("http://" + host);
+        String name = hostOf(page);
+        if (NOT_A_NAME.matcher(name).matches()
+                || listed.stream().map(PageOrigins::hostOf).anyMatch(name::equals)) {
+            return null;
+        }
+        return "a browser may read this node only at localhost or an IP address, because another site can point its name"
+                + " at the node; if the name is yours, start the node with browser.origins: " + Excerpt.of(page, 300);
+    }
+
+    private static String hostOf(String origin) {
+        Matcher address = ORIGIN.matcher(origin);
+        return address.matches() ? address.group(2) : origin;
     }
 
     private boolean isOwn(String page, String node) {

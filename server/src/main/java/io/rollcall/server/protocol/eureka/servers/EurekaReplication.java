@@ -10,7 +10,6 @@ import io.rollcall.replication.eureka.EurekaPeers;
 import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.server.cluster.ClusterReport;
 import io.rollcall.server.cluster.EurekaReport;
-import io.rollcall.server.cluster.settings.IneffectiveSetting;
 import io.rollcall.server.feature.Feature;
 import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.Environment;
@@ -105,7 +104,7 @@ public final class EurekaReplication implements Feature.Part {
         Lookup lookup = new Lookup(new JdkDns(), AddressForm.EUREKA, "http");
         this.discovery = new Discovery(
                 config.get(Keys.EUREKA_PEERS), lookup, () -> environment.loop("eureka-source"), this::named);
-        this.trust = new EurekaTrust(config.isLoopback(), environment::nanos);
+        this.trust = new EurekaTrust();
         trust.update(List.of(), credentials.stream().toList());
     }
 
@@ -187,20 +186,6 @@ public final class EurekaReplication implements Feature.Part {
     @Override
     public boolean trusts(Sender sender) {
         return trust.test(sender);
-    }
-
-    @Override
-    public List<IneffectiveSetting> notInEffect() {
-        if (!trust.hasTrustedStranger()) {
-            return List.of();
-        }
-        return List.of(new IneffectiveSetting(
-                IneffectiveSetting.Cause.WIDE_ACCESS,
-                Keys.EUREKA_PEERS,
-                "Within the last hour, node " + node.config().get(Keys.NAME)
-                        + " has accepted replication from a caller that is not in 'eureka-peers'. A node on loopback trusts each"
-                        + " local connection, so each client of a proxy can replicate as a Eureka server.",
-                "Use an access file, or make the proxy refuse replication. See docs/proxy.md#nginx."));
     }
 
     /** Whether a Eureka server's registry was read, none was needed, or {@code sync.timeout} is over. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.server.protocol.peers.PeerHeaders;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.HttpConnection;
@@ -12,6 +13,7 @@ import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.RawRequest;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -147,5 +150,45 @@ class BrowserGateTest {
         HttpAnswer head =
                 RawRequest.of("HEAD", "/eureka/apps").raw(FOREIGN).sendTo(node).expect(200);
         assertThat(head.head()).doesNotContain("Access-Control");
+    }
+
+    private static HttpAnswer read(LocalNode at, String host, String headers) throws IOException {
+        try (HttpConnection connection = new HttpConnection(at.port())) {
+            connection.send(RawRequest.line("GET /eureka/apps HTTP/1.1")
+                    .header("Host", host)
+                    .raw(headers)
+                    .bytes());
+            return connection.read();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"User-Agent: Mozilla/5.0\r\n", "User-Agent: Java/17\r\naccept-language: *\r\n"})
+    void a_browser_reads_only_under_a_name_that_no_other_site_can_have(String browser) throws IOException {
+        assertThat(read(node, "evil.test:8761", browser)
+                        .expectProblem(403, "browser.origins: http://evil.test:8761")
+                        .text())
+                .doesNotContain("o-1");
+        read(node, "127.0.0.1.evil.test", browser).expect(403);
+
+        for (String host : List.of("localhost:8761", "127.0.0.1", "[::1]:8761", "Registry.example.org:443")) {
+            assertThat(read(node, host, browser).expect(200).text()).contains("o-1");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"", "User-Agent: Java-EurekaClient/v2.0.4\r\n", "accept-language: *\r\nsec-fetch-mode: cors\r\n"
+            })
+    void a_program_reads_under_an_alias(String program) throws IOException {
+        assertThat(read(node, "peer1:8761", program).expect(200).text()).contains("o-1");
+    }
+
+    @Test
+    void a_browser_with_a_login_reads_under_any_name(@TempDir Path folder) throws IOException {
+        try (LocalNode secured = new AccessList(folder).add("ops", "admin").node()) {
+            read(secured, "peer1", "User-Agent: Mozilla/5.0\r\nAuthorization: " + AccessList.basic("ops") + "\r\n")
+                    .expect(200);
+        }
     }
 }

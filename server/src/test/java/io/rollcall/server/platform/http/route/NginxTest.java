@@ -64,7 +64,10 @@ class NginxTest {
                             .anyMatch(line -> line.contains("\"s-1\"")))
                     .isTrue();
             assertThat(proxy.get("/registry").expect(301).header("Location")).isEqualTo("/registry/");
-            assertThat(proxy.get("/registry/").expect(200).mediaType()).isEqualTo("text/html");
+            assertThat(proxy.get("/registry/", "User-Agent", "Mozilla/5.0")
+                            .expect(200)
+                            .mediaType())
+                    .isEqualTo("text/html");
             assertThat(proxy.json("/registry/openapi.json").at("/servers/0/url").asText())
                     .isEqualTo("/registry");
             String trusted = authority.certificate().toString();
@@ -78,29 +81,10 @@ class NginxTest {
         try (LocalNode node = new LocalNode(BELOW_REGISTRY);
                 Nginx nginx = new Nginx(folder, identity, port, node.port())) {
             HttpTarget proxy = authority.at(port);
-            for (String batch : List.of(
-                    "/eureka/peerreplication/batch",
-                    "/v2//peerreplication//batch/",
-                    "/v2/%20peerreplication%20/batch")) {
-                node.post("/registry" + batch, "{\"replicationList\":[]}").expect(200);
-                proxy.post("/registry" + batch, "{\"replicationList\":[]}").expect(403);
-            }
+            proxy.post("/registry/eureka/peerreplication/batch", "{\"replicationList\":[]}")
+                    .expectProblem(403, "eureka-peers");
             for (String header : List.of("X-Replication", "x-netflix-discovery-replication")) {
-                String body = InstanceBody.up("SHOP", header).json();
-                proxy.send(
-                                "POST",
-                                "/registry/eureka/apps/SHOP",
-                                body,
-                                "Content-Type",
-                                "application/json",
-                                header,
-                                "true")
-                        .expect(204);
-
-                assertThat(node.json("/api/v1/instances/SHOP/" + header + "/history")
-                                .findValuesAsText("by"))
-                        .isNotEmpty()
-                        .noneMatch(author -> author.contains("Eureka"));
+                proxy.put("/registry/eureka/apps/SHOP/s-1", header, "true").expectProblem(403, "eureka-peers");
             }
         }
     }

@@ -50,7 +50,7 @@ class EurekaTrustTest {
 
     @Test
     void a_caller_is_recognised_by_its_address_or_its_credentials() {
-        EurekaTrust trust = new EurekaTrust(false, () -> 0);
+        EurekaTrust trust = new EurekaTrust();
         trust.update(Set.of(address(1)), List.of("sam:secret"));
 
         assertThat(trust.test(new Sender(address(1), null, null))).isTrue();
@@ -96,8 +96,8 @@ class EurekaTrustTest {
     }
 
     @Test
-    void a_refused_batch_is_logged_and_reported_for_a_minute() throws IOException {
-        try (LocalNode node = new LocalNode("bind=0.0.0.0", "insecure=true")) {
+    void a_batch_from_loopback_is_refused_and_reported_for_a_minute() throws IOException {
+        try (LocalNode node = new LocalNode()) {
             assertRefusalIsReported(node, 403, Finding.Result.NOTE);
         }
     }

@@ -1,4 +1,4 @@
-package io.rollcall.server.platform.tls;
+package io.rollcall.client.tls;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -39,11 +39,10 @@ public record CertificateNames(List<String> names, LocalDate end, String issuer)
     /** Whether clients that call {@code host}, a name or an IP address without brackets, accept the certificate. */
     public boolean include(String host) {
         String called = host.toLowerCase(Locale.ROOT);
-        String afterFirstDot = called.substring(called.indexOf('.') + 1);
+        String wildcard = called.replaceFirst("^[^.]*[.]", "*.");
         return names.stream()
                 .map(name -> name.toLowerCase(Locale.ROOT))
-                .anyMatch(name ->
-                        name.equals(called) || name.equals("*." + afterFirstDot) || isSameAddress(name, called));
+                .anyMatch(name -> name.equals(called) || name.equals(wildcard) || isSameAddress(name, called));
     }
 
     private static boolean isSameAddress(String name, String called) {
