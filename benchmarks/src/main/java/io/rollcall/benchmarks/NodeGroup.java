@@ -91,6 +91,7 @@ public final class NodeGroup implements AutoCloseable {
                     .map(other -> "http://127.0.0.1:" + address(name, other))
                     .collect(Collectors.joining(","));
             arguments.addAll(List.of("--peers", peers, "--cluster-secret-file", secret.toString()));
+            arguments.addAll(List.of("--health.allow", "loopback, registrar"));
         }
         arguments.addAll(extraArguments.apply(name));
         Server node = Server.rollcall(

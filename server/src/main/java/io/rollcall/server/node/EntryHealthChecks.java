@@ -10,6 +10,7 @@ import io.rollcall.replication.replica.Replica;
 import io.rollcall.server.cluster.Peers;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.Exposure;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.registry.health.CheckScheduler;
 import io.rollcall.server.registry.health.CheckSettings;
@@ -35,7 +36,7 @@ record EntryHealthChecks(CheckScheduler scheduler, NetworkDialer dialer) {
         CheckSettings settings = new CheckSettings(
                 config.get(Keys.HEALTH_ENABLED),
                 config.get(Keys.HEALTH_CHECKS),
-                config.get(Keys.HEALTH_ALLOW),
+                Exposure.allowedTargets(config),
                 parallel);
         VerdictStore notes = new VerdictStore() {
             @Override

@@ -8,6 +8,7 @@ import io.rollcall.server.cluster.settings.SettingsExchange;
 import io.rollcall.server.feature.Feature;
 import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.access.AccessControl;
+import io.rollcall.server.platform.config.Exposure;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.registry.health.CheckProblem;
 import java.util.ArrayList;
@@ -53,7 +54,7 @@ final class IneffectiveSettings {
                 new HashMap<>(node.core().entries().checkProblems());
         checks.keySet().removeIf(key -> !mayRead.test(Namespace.of(key)));
         List<IneffectiveSetting> found = new ArrayList<>(BlockedChecks.of(
-                checks, node.config().get(Keys.HEALTH_ALLOW), node.config().get(Keys.NAME)));
+                checks, Exposure.allowedTargets(node.config()), node.config().get(Keys.NAME)));
         found.addAll(exchange.differences());
         found.addAll(disk.findings());
         found.addAll(unused());

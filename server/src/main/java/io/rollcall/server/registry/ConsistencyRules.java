@@ -5,6 +5,7 @@ import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.client.wire.WritableText;
 import io.rollcall.replication.replica.values.Marks;
+import io.rollcall.server.platform.config.checks.CheckMetadata;
 import io.rollcall.server.platform.config.checks.CheckSpec;
 import io.rollcall.server.registry.view.Endpoint;
 import java.util.List;
@@ -40,12 +41,6 @@ public record ConsistencyRules(List<String> persistentApplications) {
         return isPersistent ? Mode.PERSISTENT : Mode.EPHEMERAL;
     }
 
-    /** The persistent form of an instance, with the address that registered it; null for none. */
-    static Instance persistent(Instance instance, @Nullable String registrar) {
-        Instance marked = restored(Marks.without(instance, Set.of(CheckSpec.REGISTERED_FROM)));
-        return registrar == null ? marked : marked.withMoreMetadata(Map.of(CheckSpec.REGISTERED_FROM, registrar));
-    }
-
     /** The persistent form of an instance from a backup. Its metadata already has the address that registered it. */
     public static Instance restored(Instance instance) {
         WritableText.requirePairs("metadata", instance.metadata());
@@ -53,10 +48,17 @@ public record ConsistencyRules(List<String> persistentApplications) {
         return instance.withMoreMetadata(Map.of(MARK, "false"));
     }
 
-    /** Removes the marks of the persistent form. */
+    /** Removes the marks of the persistent form, and the headers of a check, because lists show all other metadata. */
     static Instance ephemeral(Instance instance) {
-        return "false".equals(instance.metadata().get(MARK))
-                ? Marks.without(instance, Set.of(MARK, CheckSpec.REGISTERED_FROM))
-                : instance;
+        return CheckMetadata.withoutHeaders(
+                "false".equals(instance.metadata().get(MARK))
+                        ? Marks.without(
+                                instance,
+                                Set.of(
+                                        MARK,
+                                        CheckSpec.REGISTERED_FROM,
+                                        CheckSpec.REGISTERED_BY,
+                                        CheckSpec.DEFAULT_CHECK))
+                        : instance);
     }
 }

@@ -17,7 +17,6 @@ import io.rollcall.server.registry.history.InstanceHistory;
 import io.rollcall.server.registry.persistent.EntryProposals;
 import io.rollcall.server.registry.persistent.EntryValues;
 import io.rollcall.server.registry.persistent.StoredEntry;
-import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -40,9 +39,16 @@ record EntryChanges(Replica replica, EntryProposals proposals, InstanceHistory h
         }
         return change instanceof Change.Register register
                         && !change.precondition().equals(Precondition.PRESENT)
-                ? StoredEntry.of(registered(
-                        register, InstanceState.of(register.incoming().instance()), caller))
+                ? StoredEntry.of(registered(register, first(register.incoming().instance()), caller))
                 : null;
+    }
+
+    /** The state before the first registration. Nacos checks a persistent instance by TCP unless it is told otherwise. */
+    private static InstanceState first(Instance incoming) {
+        return InstanceState.of(
+                Marks.isOfNacos(incoming.metadata())
+                        ? incoming.withMoreMetadata(Map.of(CheckSpec.DEFAULT_CHECK, "tcp"))
+                        : Marks.without(incoming, Set.of(CheckSpec.DEFAULT_CHECK)));
     }
 
     private InstanceState changed(Change change, InstanceState state, Caller caller) {
@@ -50,8 +56,7 @@ record EntryChanges(Replica replica, EntryProposals proposals, InstanceHistory h
         if (change instanceof Change.Register register) {
             return registered(register, state, caller);
         } else if (change instanceof Change.Amend amend) {
-            String registrar = state.registered().metadata().get(ReservedMetadata.REGISTRAR.key());
-            return state.with(ConsistencyRules.persistent(amend.instance(), registrar))
+            return state.with(RegistrarMarks.keptFrom(state.registered(), amend.instance()))
                     .with(status.registered(amend.instance().status(), InstanceStatus.UNKNOWN, true));
         } else if (change instanceof Change.SetOverride set) {
             return state.withNewOverride(status.overridden(set.status()));
@@ -90,8 +95,13 @@ record EntryChanges(Replica replica, EntryProposals proposals, InstanceHistory h
         if (claimed == incoming.status() && !register.kind().setsStatus() && !ImportMark.isOn(register.incoming())) {
             claimed = InstanceStatus.UNKNOWN;
         }
-        InstanceState after = state.with(registeredBy(caller, incoming))
-                .with(state.status().registered(incoming.status(), claimed, true));
+        Instance marked = RegistrarMarks.of(caller, RegistrarMarks.keptFrom(state.registered(), incoming));
+        // An operator who imports a client's entry must not lock that client out.
+        if (ImportMark.isOn(register.incoming())
+                && !register.incoming().instance().metadata().containsKey(CheckSpec.REGISTERED_BY)) {
+            marked = Marks.without(marked, Set.of(CheckSpec.REGISTERED_BY));
+        }
+        InstanceState after = state.with(marked).with(state.status().registered(incoming.status(), claimed, true));
         String name = ReservedMetadata.OPERATOR_WEIGHT.key();
         if (state.values().isEmpty()
                 && !register.incoming().instance().metadata().containsKey(name)) {
@@ -105,17 +115,12 @@ record EntryChanges(Replica replica, EntryProposals proposals, InstanceHistory h
         return hasWeightOfOperator ? after : edited(weight, after, EntryValues.REGISTRATION);
     }
 
-    private static Instance registeredBy(Caller caller, Instance instance) {
-        InetAddress registrar = caller.address();
-        return ConsistencyRules.persistent(instance, registrar == null ? null : registrar.getHostAddress());
-    }
-
     /**
      * Records the caller as the registrar if it has changed the health check. That caller chooses what the check
      * connects to, so {@code health.allow} must be applied to its address.
      */
     private static InstanceState withRegistrarOfCheck(InstanceState before, InstanceState after, Caller caller) {
-        return check(before).equals(check(after)) ? after : after.with(registeredBy(caller, after.registered()));
+        return check(before).equals(check(after)) ? after : after.with(RegistrarMarks.of(caller, after.registered()));
     }
 
     private static Map<String, String> check(InstanceState state) {

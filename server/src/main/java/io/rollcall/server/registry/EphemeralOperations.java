@@ -13,6 +13,7 @@ import io.rollcall.replication.replica.state.RegistryFullException;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.replication.replica.status.InstanceState;
 import io.rollcall.replication.replica.values.ValueEdit;
+import io.rollcall.server.platform.config.checks.CheckMetadata;
 import io.rollcall.server.registry.crashes.ClientRequests;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -80,10 +81,12 @@ record EphemeralOperations(Replica replica, LateWriteGuard lateWrites, ClientReq
         } else if (change instanceof Change.ClearStatus clear) {
             return () -> replica.clearStatus(clear.key(), clear.status(), clear.dirty(), origin);
         } else if (change instanceof Change.SetValues set) {
+            requireNoHeader(set.edit().set());
             return () -> set.edit().lingers()
                     ? edit(set.key(), Map.of(), set.edit(), origin)
                     : replica.editValues(set.key(), set.edit());
         } else if (change instanceof Change.PutMetadata put) {
+            requireNoHeader(put.pairs());
             return () -> put.weight().equals(ValueEdit.NONE)
                     ? replica.putMetadata(put.key(), put.pairs(), origin)
                     : edit(put.key(), put.pairs(), put.weight(), origin);
@@ -91,13 +94,22 @@ record EphemeralOperations(Replica replica, LateWriteGuard lateWrites, ClientReq
         throw new IllegalArgumentException("not a change of an ephemeral instance: " + change);
     }
 
+    private static void requireNoHeader(Map<String, String> metadata) {
+        if (metadata.keySet().stream().anyMatch(CheckMetadata::isHeader)) {
+            throw new InvalidInstanceException("only a persistent entry can have the header of a health check, because"
+                    + " each reader would see it here; register the entry with it");
+        }
+    }
+
     private Supplier<RequestOutcome> registration(
             RegisteredInstance incoming, RequestOrigin origin, RegistrationKind kind) {
         RegisteredInstance sent = ReservedMetadata.withoutMarks(incoming);
         return replica.prepareRegistration(
-                origin == RequestOrigin.EUREKA_PEER
-                        ? sent
-                        : new RegisteredInstance(ConsistencyRules.ephemeral(sent.instance()), sent.registration()),
+                new RegisteredInstance(
+                        origin == RequestOrigin.EUREKA_PEER
+                                ? CheckMetadata.withoutHeaders(sent.instance())
+                                : ConsistencyRules.ephemeral(sent.instance()),
+                        sent.registration()),
                 origin,
                 kind);
     }

@@ -39,7 +39,11 @@ public final class Permissions {
 
     private final KeepAliveRule keepAlive;
 
-    Permissions(KeepAliveRule keepAlive) {
+    /** The stored names of the applications in which an operator has stored an entry. It follows the log. */
+    private final Set<String> ofOperators;
+
+    Permissions(KeepAliveRule keepAlive, Set<String> ofOperators) {
+        this.ofOperators = ofOperators;
         this.keepAlive = keepAlive;
     }
 
@@ -96,6 +100,10 @@ public final class Permissions {
         if (refusal != null || identity == null) {
             return refusal;
         }
+        String reserved = ofOperators.isEmpty() ? null : whyReserved(caller, change, stored.apply(change.key()));
+        if (reserved != null) {
+            return refuse(caller, Namespace.shown(change.key()).toString(), reserved);
+        }
         if (identity.hasExpired()) {
             return keepAlive.allows(change)
                     ? null
@@ -114,6 +122,35 @@ public final class Permissions {
         }
         String why = change instanceof Change.Restore ? identity.refusal(Role.ADMIN, Namespace.of(change.key())) : null;
         return why == null ? null : refuse(caller, Namespace.shown(change.key()).toString(), why);
+    }
+
+    /** An ephemeral instance that was there before the operator's entry may go on, and may end. */
+    private @Nullable String whyReserved(Caller caller, Change change, @Nullable LiveInstance present) {
+        Stream<StoredName> names = Stream.empty();
+        if (change instanceof Change.SetMode
+                || (present != null && present.kind().isPersistent())) {
+            names = Stream.of(StoredName.of(change.key()));
+        }
+        if (change instanceof Change.Register register
+                && !hasSameAddresses(present, register.incoming().instance())) {
+            names = Stream.concat(names, VipRules.names(register.incoming().instance()));
+        }
+        return names.flatMap(name -> whyReserved(caller, name).stream())
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Explains why only an operator may change an application; empty if that does not concern this caller. */
+    public Optional<String> whyReserved(Caller caller, StoredName application) {
+        Identity identity = caller.identity();
+        if (identity == null
+                || caller.isEurekaServer()
+                || !ofOperators.contains(application.text())
+                || identity.has(Role.OPERATE, application.namespace())) {
+            return Optional.empty();
+        }
+        return Optional.of("an operator has stored an entry of " + application.shown()
+                + ", so changing that application or using its name as a virtual address needs the role operate");
     }
 
     private static boolean hasSameAddresses(@Nullable LiveInstance present, Instance incoming) {

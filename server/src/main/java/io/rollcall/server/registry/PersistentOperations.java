@@ -10,10 +10,12 @@ import io.rollcall.raft.entry.ProposeResult;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.status.InstanceState;
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.registry.persistent.EntryEdit;
 import io.rollcall.server.registry.persistent.PersistentEntries;
 import io.rollcall.server.registry.persistent.StoredEntry;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -30,11 +32,18 @@ final class PersistentOperations {
     private final PersistentEntries entries;
     private final EntryChanges changes;
     private final LateWriteGuard lateWrites;
+    private final Permissions permissions;
 
     /** The open changes of mode at this node. Each belongs to a request that waits for it. */
     private final Map<InstanceKey, CompletableFuture<Outcome>> modeChanges = new ConcurrentHashMap<>();
 
-    PersistentOperations(Replica replica, PersistentEntries entries, EntryChanges changes, LateWriteGuard lateWrites) {
+    PersistentOperations(
+            Replica replica,
+            PersistentEntries entries,
+            EntryChanges changes,
+            LateWriteGuard lateWrites,
+            Permissions permissions) {
+        this.permissions = permissions;
         this.replica = replica;
         this.entries = entries;
         this.changes = changes;
@@ -62,11 +71,55 @@ final class PersistentOperations {
         Expected expected =
                 change.precondition() instanceof Precondition.Entry entry ? entry.expected() : Expected.ANYTHING;
         if (change instanceof Change.Cancel) {
-            return pending(entries.proposals().propose(new Command.Cancel(key, expected), caller.author()));
+            Supplier<Outcome> cancel = () -> reserved(key, caller)
+                    .orElseGet(() ->
+                            pending(entries.proposals().propose(new Command.Cancel(key, expected), caller.author())));
+            // An entry that this node has not applied yet may be an operator's.
+            return caller.identity() == null ? cancel.get() : afterCatchUp(key, cancel);
         }
         EntryEdit.Step step = before -> changes.apply(change, before, caller);
         Function<Instance, Command> create = first -> Command.register(first, Expected.ABSENT);
-        return pending(new EntryEdit(entries, key, expected, create, step, caller.author()).run());
+        Supplier<Outcome> edit = () -> edit(key, expected, create, step, caller);
+        return change instanceof Change.Register || change instanceof Change.SetValues
+                ? ifCheckCanRun(key, step, edit)
+                : edit.get();
+    }
+
+    /** Checks the rights again at each attempt, because this node may learn of an operator's entry only by a conflict. */
+    private Outcome edit(
+            InstanceKey key,
+            Expected expected,
+            Function<Instance, Command> create,
+            EntryEdit.Step step,
+            Caller caller) {
+        EntryEdit.Step permitted = before -> reserved(key, caller).isPresent() ? null : step.apply(before);
+        return new Outcome.Pending(new EntryEdit(entries, key, expected, create, permitted, caller.author())
+                .run()
+                .thenApply(result -> result instanceof ProposeResult.Missing
+                        ? reserved(key, caller).orElseGet(Outcome.NotFound::new)
+                        : Outcome.of(result)));
+    }
+
+    private Optional<Outcome> reserved(InstanceKey key, Caller caller) {
+        return permissions.whyReserved(caller, StoredName.of(key)).map(PersistentOperations::forbidden);
+    }
+
+    private static Outcome forbidden(String why) {
+        return new Outcome.Refused(Outcome.Reason.FORBIDDEN, why);
+    }
+
+    private Outcome ifCheckCanRun(InstanceKey key, EntryEdit.Step step, Supplier<Outcome> write) {
+        PersistentEntry entry = entries.entry(key);
+        StoredEntry before = entry == null ? null : StoredEntry.of(entry);
+        StoredEntry after = step.apply(before);
+        if (after == null) {
+            return write.get();
+        }
+        Function<Optional<String>, Outcome> decision =
+                why -> why.map(PersistentOperations::forbidden).orElseGet(write);
+        CompletableFuture<Optional<String>> refusal =
+                entries.checkRefusal(before == null ? null : before.instance(), after.instance());
+        return refusal.isDone() ? decision.apply(refusal.join()) : new Outcome.Pending(refusal.thenApply(decision));
     }
 
     Outcome setMode(InstanceKey key, Mode mode, Caller caller) {
@@ -79,13 +132,14 @@ final class PersistentOperations {
         return new Outcome.Pending(result.whenComplete((outcome, failure) -> modeChanges.remove(key, result)));
     }
 
-    /** A new entry gets no registrar's address, because the caller did not choose the target of health checks. */
     private Outcome proposeMode(InstanceKey key, Mode mode, Caller caller) {
         PersistentEntry entry = entries.entry(key);
         if (entry != null) {
             return mode == Mode.PERSISTENT
                     ? new Outcome.Done()
-                    : pending(entries.proposals().release(entry, ConsistencyRules::ephemeral, caller.author()));
+                    : reserved(key, caller)
+                            .orElseGet(() -> pending(
+                                    entries.proposals().release(entry, ConsistencyRules::ephemeral, caller.author())));
         }
         LiveInstance live = replica.get(key);
         if (live == null || mode == Mode.EPHEMERAL) {
@@ -97,9 +151,9 @@ final class PersistentOperations {
                 return StoredEntry.of(before.state());
             }
             InstanceState now = replica.entryKeys().stateOf(key);
-            return now == null ? null : StoredEntry.of(now.with(ConsistencyRules.persistent(now.registered(), null)));
+            return now == null ? null : StoredEntry.of(now.with(RegistrarMarks.of(caller, now.registered())));
         };
-        return pending(new EntryEdit(entries, key, Expected.ANYTHING, Command::adopt, step, caller.author()).run());
+        return ifCheckCanRun(key, step, () -> edit(key, Expected.ANYTHING, Command::adopt, step, caller));
     }
 
     /** Applies a request that names no mode. It follows an open change of mode, which would otherwise drop its effect. */

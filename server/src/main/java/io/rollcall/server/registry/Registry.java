@@ -74,10 +74,10 @@ public final class Registry {
         this.replica = replica;
         this.entries = entries;
         this.rules = rules;
-        this.permissions = new Permissions(new KeepAliveRule(replica, rules));
+        this.permissions = new Permissions(new KeepAliveRule(replica, rules), entries.applicationsOfOperators());
         this.ephemeral = new EphemeralOperations(replica, lateWrites, requests);
         this.persistent = new PersistentOperations(
-                replica, entries, new EntryChanges(replica, entries.proposals(), history), lateWrites);
+                replica, entries, new EntryChanges(replica, entries.proposals(), history), lateWrites, permissions);
         this.eurekaPeers = new EurekaPeerRequests(trust);
         this.history = history;
     }

@@ -28,6 +28,8 @@ public enum ReservedMetadata {
             Nacos.HIDDEN,
             "POST /api/v1/instances/{app}/{id}/mode?ephemeral=... changes the mode"),
     REGISTRAR(CheckSpec.REGISTERED_FROM, Writer.REGISTRY, Nacos.HIDDEN, "register the entry from that address"),
+    REGISTRAR_ROLE(CheckSpec.REGISTERED_BY, Writer.REGISTRY, Nacos.HIDDEN),
+    DEFAULT_CHECK(CheckSpec.DEFAULT_CHECK, Writer.REGISTRY, Nacos.HIDDEN, "register the entry with rollcall.check"),
     OPERATOR_WEIGHT(
             Destination.OPERATOR_WEIGHT,
             Writer.REGISTRY,

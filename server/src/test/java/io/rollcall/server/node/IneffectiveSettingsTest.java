@@ -3,6 +3,8 @@ package io.rollcall.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.Port;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.config.Keys;
@@ -13,8 +15,10 @@ import io.rollcall.server.registry.routing.Backends;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,7 +54,12 @@ class IneffectiveSettingsTest {
         List<String> arguments =
                 new ArrayList<>(List.of("register", "db", "--id", "1", "--port", "5432", "--persistent"));
         arguments.addAll(List.of(more));
-        return CommandRun.inTimeOf(node, arguments.toArray(String[]::new)).expect(0);
+        return CommandRun.inTimeOf(node, arguments.toArray(String[]::new));
+    }
+
+    /** An entry with a check, as an earlier release has stored it. */
+    private static Instance checked(String app, String ip) {
+        return Instance.of(app, "1", ip, ip, new Port(5432, true)).withMetadata(Map.of("rollcall.check", "tcp"));
     }
 
     @Test
@@ -62,7 +71,12 @@ class IneffectiveSettingsTest {
 
             assertThat(register(node, "--host", "192.0.2.9", "--metadata", "rollcall.check=tcp")
                             .err())
-                    .contains("the health check cannot run", line);
+                    .contains("could not run", line);
+            assertThat(raisedGauges(node)).isEmpty();
+
+            node.cancel(checked("DB", "192.0.2.9").key());
+            node.restore(checked("DB", "192.0.2.9"));
+            node.pass(Duration.ofSeconds(1));
 
             assertEverywhere(node, "health_check", "DB 1. Cause: 192.0.2.9:5432 is not in health.allow", line);
         }
@@ -95,8 +109,10 @@ class IneffectiveSettingsTest {
         try (LocalNode node = new LocalNode("health.enabled=true", "health.allow=registrar")) {
             assertThat(register(node, "--host", "127.0.0.1", "--metadata", "rollcall.check=tcp")
                             .err())
-                    .contains("cannot run", "Register an address that")
+                    .contains("could not run", "Register another address")
                     .doesNotContain("health.allow:");
+            node.restore(checked("DB", "127.0.0.1"));
+            node.pass(Duration.ofSeconds(1));
 
             assertEverywhere(node, "health_check", "Register each entry again");
         }
@@ -118,17 +134,8 @@ class IneffectiveSettingsTest {
     void a_reader_learns_only_of_the_checks_in_its_namespaces() {
         try (LocalNode node =
                 new AccessList(folder).add("team", "read").add("ops", "operate").node("health.enabled=true")) {
-            String url = node.url().replace("//", "//ops:ops-secret@");
-            register(
-                    node,
-                    "--at",
-                    url,
-                    "--namespace",
-                    "secret",
-                    "--host",
-                    "192.0.2.9",
-                    "--metadata",
-                    "rollcall.check=tcp");
+            node.restore(checked("SECRET/DB", "192.0.2.9"));
+            node.pass(Duration.ofSeconds(1));
 
             assertThat(node.get("/page/findings", "Authorization", AccessList.basic("ops"))
                             .text())

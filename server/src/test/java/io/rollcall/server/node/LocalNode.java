@@ -26,6 +26,8 @@ import io.rollcall.server.protocol.peers.PeersFeature;
 import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.Change;
 import io.rollcall.server.registry.EurekaPeerRequests;
+import io.rollcall.server.registry.Outcome;
+import io.rollcall.server.registry.Precondition;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.persistent.MemoryStore;
 import io.rollcall.server.registry.persistent.PersistentEntries;
@@ -429,6 +431,12 @@ public class LocalNode implements HttpTarget, AutoCloseable {
         putJson("/api/v1/instances/" + instance.key() + "?ephemeral=false", InstanceBody.of(instance))
                 .expect(200);
         return instance.key();
+    }
+
+    /** Stores an entry as a restore does, so also one whose health check cannot run. */
+    public void restore(Instance instance) {
+        Outcome outcome = registry.apply(new Change.Restore(instance, null, Precondition.NONE), Caller.NODE);
+        time.passUntil(outcome.settled()::isDone);
     }
 
     /** Sets the verdict of a health check, after the first round of the checks, which removes those of unchecked entries. */

@@ -148,6 +148,8 @@ public final class VirtualNode {
                 "cluster-secret-file=" + RollcallProcess.secretFile(folder),
                 "peers=" + ofAll(VirtualNode::url),
                 "raft.members=" + ofAll(member -> member.name + "@127.0.0.1:" + member.raftPort));
+        // All nodes and targets are on this machine.
+        settings.putIfAbsent("health.allow", "loopback, registrar");
         settings.putAll(ownSettings);
         if (settings.containsKey("access.file")) {
             // The store is in memory, so there is no Raft port to protect.

@@ -65,6 +65,8 @@ public final class ProcessCluster implements AutoCloseable {
                 .with("name=" + name, "data-dir=" + folder.resolve("data"))
                 // On a busy machine, the default lets a node start without the instances of its peers.
                 .with("sync.timeout=1m")
+                // The targets of checks and of crash detection are on this machine.
+                .with("health.allow=loopback, registrar")
                 .with(shared.toArray(String[]::new));
         nodes.add(node);
         return node;
@@ -112,7 +114,12 @@ public final class ProcessCluster implements AutoCloseable {
      * Requests to a node have the operator's credentials, and {@link RollcallProcess#setup} has all else.
      */
     public ProcessCluster secured() {
-        SecuredSetup setup = SecuredSetup.create(folder, this);
+        return securedBy(RollcallJar.CURRENT);
+    }
+
+    /** Same as {@link #secured}, with the files that {@code init} of this release writes. */
+    public ProcessCluster securedBy(RollcallJar release) {
+        SecuredSetup setup = SecuredSetup.create(folder, this, release);
         nodes.forEach(node -> node.securedBy(setup, setup.operator()).without("peers", "cluster-secret-file"));
         return persistent();
     }

@@ -152,7 +152,11 @@ public final class RollcallProcess extends ServerProcess {
 
     /** Runs a command of Rollcall, and returns its output. Fails if its exit status is not 0. */
     public static String run(String... words) {
-        TestProcess run = RollcallJar.CURRENT.start(Path.of("."), words);
+        return run(RollcallJar.CURRENT, words);
+    }
+
+    static String run(RollcallJar release, String... words) {
+        TestProcess run = release.start(Path.of("."), words);
         int status = run.awaitEnd(Eventually.PATIENCE);
         if (status != 0) {
             throw new IllegalStateException(

@@ -31,19 +31,29 @@ public record SecuredSetup(Path folder, String printed) {
 
     /** Writes the files of several nodes, each {@code NAME=HOST:PORT}, below a folder. */
     public static SecuredSetup create(Path parent, List<String> nodes) {
+        return create(parent, nodes, RollcallJar.CURRENT);
+    }
+
+    private static SecuredSetup create(Path parent, List<String> nodes, RollcallJar release) {
         Path folder = parent.resolve("secured");
         List<String> init = new ArrayList<>(List.of("init", "--folder", folder.toString()));
         init.addAll(nodes);
-        return new SecuredSetup(folder, RollcallProcess.run(init.toArray(String[]::new)));
+        return new SecuredSetup(folder, RollcallProcess.run(release, init.toArray(String[]::new)));
     }
 
     /** Writes the files of the nodes of a cluster below a folder. */
     public static SecuredSetup create(Path parent, ProcessCluster cluster) {
+        return create(parent, cluster, RollcallJar.CURRENT);
+    }
+
+    /** The same with the command of another release. */
+    static SecuredSetup create(Path parent, ProcessCluster cluster, RollcallJar release) {
         return create(
                 parent,
                 cluster.nodes.stream()
                         .map(node -> node.name() + "=" + node.address())
-                        .toList());
+                        .toList(),
+                release);
     }
 
     /** Creates node a on a free port, whose requests have the credentials of clients. */

@@ -92,6 +92,10 @@ public final class DemoCommand extends SettingsCommand {
         if (config.setting(Keys.REMEMBER).source().equals("default")) {
             settings = settings.with(Keys.REMEMBER, "false");
         }
+        if (config.get(Keys.HEALTH_ALLOW).isEmpty()) {
+            // The sample database is on loopback, also for a cluster.
+            settings = settings.with(Keys.HEALTH_ALLOW, "loopback, registrar");
+        }
         if (config.get(DnsFeature.PORT).isPresent()) {
             return settings;
         }

@@ -57,14 +57,6 @@ record CheckWarnings(Console console) {
             return;
         }
         warn("the health check cannot run, so the entry stays UP whatever happens to its target: " + check.says());
-        if (check.permittedBy() != null) {
-            console.err().println("To permit it, give every node this setting, and restart them one at a time:");
-            console.err().println("  " + Words.printable(check.permittedBy()));
-        } else if (check.standing().equals("REFUSED")) {
-            console.err()
-                    .println(
-                            "Register an address that health.allow permits. See docs/persistent-entries.md#permitted-targets.");
-        }
     }
 
     /** The value {@code none} also turns off crash detection, so it has an effect on every instance. */

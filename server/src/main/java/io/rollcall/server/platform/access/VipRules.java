@@ -9,10 +9,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,6 +95,20 @@ public record VipRules(boolean isStrict, Credentials credentials, Predicate<Stor
             }
         }
         return new Foreign(refused, tolerated);
+    }
+
+    /** Returns each application name under which callers find an instance: its own, and those of its VIPs. */
+    public static Stream<StoredName> names(Instance instance) {
+        Namespace namespace = Namespace.of(instance.key());
+        Stream<StoredName> ofVips = Stream.of(
+                        instance.vips().plain(), instance.vips().secure())
+                .filter(Objects::nonNull)
+                .distinct()
+                .flatMap(list -> Stream.of(list.split(",", -1)))
+                .map(String::strip)
+                .filter(vip -> !vip.isEmpty())
+                .flatMap(vip -> Stream.of(StoredName.of(namespace, vip), StoredName.of(namespace, folded(vip))));
+        return Stream.concat(Stream.of(StoredName.of(instance.key())), ofVips);
     }
 
     private static void addOutside(RoleGrant grant, Namespace namespace, @Nullable String list, Set<String> outside) {

@@ -1,6 +1,7 @@
 package io.rollcall.server.platform.config;
 
 import io.rollcall.raft.model.Member;
+import io.rollcall.server.platform.network.AllowList;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,5 +46,18 @@ public final class Exposure {
         String host = bind.isAnyLocalAddress() ? "HOST" : config.get(Keys.BIND);
         throw new InvalidConfigException(reached + "; 'rollcall init a=" + host
                 + "' writes certificates and passwords, or --insecure admits all clients");
+    }
+
+    /**
+     * Returns {@code health.allow}, with its default filled in. That has {@code loopback} only at a lone, open node without
+     * signs of a proxy. Each client of a local proxy calls from loopback, and a peer would check its own loopback.
+     */
+    public static AllowList allowedTargets(Config config) {
+        boolean isLocal = config.get(Keys.PEERS).isEmpty()
+                && config.get(Keys.ACCESS_FILE).isEmpty()
+                && config.get(Keys.CONTEXT_PATH).isEmpty()
+                && config.get(Keys.BROWSER_ORIGINS).isEmpty();
+        return config.get(Keys.HEALTH_ALLOW)
+                .orElseGet(() -> AllowList.parse(isLocal ? "loopback, registrar" : "registrar, operator"));
     }
 }

@@ -399,14 +399,16 @@ public final class Keys {
                     Key.Kind.SEMICOLONS,
                     CheckRules::parse)
             .shared(CheckRules::withoutSecrets));
-    public static final Key<AllowList> HEALTH_ALLOW = add(Key.parts(
+    /** Empty for {@code auto}; see {@link Exposure#allowedTargets}. */
+    public static final Key<Optional<AllowList>> HEALTH_ALLOW = add(Key.<Optional<AllowList>>parts(
                     "health.allow",
-                    "loopback, registrar",
-                    AllowList.FORMS,
+                    "auto",
+                    "auto, or " + AllowList.FORMS,
                     "The addresses that health checks and crash detection may connect to. See docs/persistent-entries.md#permitted-targets.",
                     Key.Kind.COMMAS,
-                    AllowList::parse)
-            .shared(AllowList::sorted));
+                    text -> text.equalsIgnoreCase("auto") ? Optional.empty() : Optional.of(AllowList.parse(text)))
+            .shared(list -> list.map(AllowList::sorted).orElse("auto")));
+
     public static final Key<Integer> HEALTH_PARALLEL =
             add(Key.number("health.parallel", 64, 1, 1_000, "Most health checks that run at once."));
     public static final Key<Duration> SHUTDOWN_GRACE = add(Key.duration(

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code loopback}: loopback addresses, for entries that were registered from loopback. Other callers could
  *       otherwise probe ports that are private to this machine.
  *   <li>{@code registrar}: the address that registered the entry, except for {@link SpecialAddresses}.
+ *   <li>{@code operator}: each address except {@link SpecialAddresses}, for entries that an operator has stored.
  *   <li>an address or a range: for entries registered from anywhere.
  * </ul>
  *
@@ -27,11 +28,11 @@ import org.jspecify.annotations.Nullable;
  */
 public record AllowList(List<Entry> entries) {
     public static final String FORMS =
-            "loopback, registrar, 10.0.0.0/8, 10.0.0.0/8:8000-9000, fd00::/8 or [fd00::]/8:443, separated by commas";
+            "loopback, registrar, operator, 10.0.0.0/8, 10.0.0.0/8:8000-9000, fd00::/8 or [fd00::]/8:443, separated by commas";
 
     private static final int MAX_ENTRIES = 256;
 
-    /** @param range null for {@code loopback} and {@code registrar} */
+    /** @param range null for a word such as {@code registrar} */
     record Entry(String word, @Nullable AddressRange range, PortRange ports) {
         boolean permits(
                 InetAddress address, @Nullable InetAddress registrar, Optional<SpecialAddresses.Special> special) {
@@ -41,7 +42,7 @@ public record AllowList(List<Entry> entries) {
             }
             return word.equals("loopback")
                     ? address.isLoopbackAddress() && registrar != null && registrar.isLoopbackAddress()
-                    : special.isEmpty() && address.equals(registrar);
+                    : word.equals("registrar") && special.isEmpty() && address.equals(registrar);
         }
 
         @Override
@@ -81,7 +82,7 @@ public record AllowList(List<Entry> entries) {
         String where = colon < 0 ? text : text.substring(0, colon);
         PortRange ports = colon < 0 ? PortRange.ALL : PortRange.parse(text.substring(colon + 1));
         String word = where.toLowerCase(Locale.ROOT);
-        return word.equals("loopback") || word.equals("registrar")
+        return List.of("loopback", "registrar", "operator").contains(word)
                 ? new Entry(word, null, ports)
                 : new Entry(where, AddressRange.parse(unbracketed(where)), ports);
     }
@@ -107,6 +108,14 @@ public record AllowList(List<Entry> entries) {
                 : " is not in health.allow (" + this + ")";
         String who = from == null ? "from an unknown address" : "from " + from.getHostAddress();
         return Optional.of(IpLiteral.withPort(address, port) + why + "; the entry was registered " + who);
+    }
+
+    /** Whether the word {@code operator} permits a target. */
+    public boolean permitsForOperator(InetAddress target, int port) {
+        return SpecialAddresses.of(IpLiteral.plain(target)).isEmpty()
+                && entries.stream()
+                        .anyMatch(entry ->
+                                entry.word().equals("operator") && entry.ports().contains(port));
     }
 
     /** The same text for every order of the same entries. */

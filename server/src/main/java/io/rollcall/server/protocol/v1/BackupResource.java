@@ -12,7 +12,9 @@ import io.rollcall.server.feature.http.Parameters;
 import io.rollcall.server.feature.http.Refusals;
 import io.rollcall.server.feature.http.RequestBodies;
 import io.rollcall.server.platform.access.AuditedChange;
+import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
+import io.rollcall.server.platform.config.checks.CheckMetadata;
 import io.rollcall.server.platform.http.NodeState;
 import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.reply.Problem;
@@ -104,6 +106,21 @@ public record BackupResource(
                     ProblemCode.NOT_ALLOWED,
                     "a backup contains all namespaces, and this login may not read all of them; use the role operate"
                             + " or read@*");
+        }
+        Identity identity = caller.identity();
+        // Without its headers, a restored entry would fail its check.
+        if (identity != null
+                && !identity.has(Role.ADMIN, Namespace.PUBLIC)
+                && copy.entries().stream()
+                        .anyMatch(entry ->
+                                CheckMetadata.mayHaveHeaders(entry.encoded().members()))) {
+            throw new ProblemException(
+                    Refusals.problem(
+                            registry.permissions()
+                                    .refuse(
+                                            caller,
+                                            "a backup",
+                                            "a backup would contain the headers of health checks, which are often passwords; use the role admin")));
         }
         return new Saved(copy.seq(), pins.list(BackupWriter.sorted(copy), (entry, tally) -> {
             if (store.get(entry.key()) != entry) {

@@ -13,6 +13,7 @@ import io.rollcall.replication.replica.state.ReplicaSettings;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.Pauses;
 import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.Exposure;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.network.ClientConnection;
 import io.rollcall.server.platform.network.PortConnector;
@@ -84,7 +85,7 @@ public final class CrashDetector implements AutoCloseable {
         this.history = history;
         this.holds = holds;
         this.pauses = pauses;
-        this.connects = new ConnectQueue(loop, environment.connector(loop), config.get(Keys.HEALTH_ALLOW));
+        this.connects = new ConnectQueue(loop, environment.connector(loop), Exposure.allowedTargets(config));
         this.remembered = new RememberedPorts(replica, requests.claims, connects, this::addEvent);
     }
 

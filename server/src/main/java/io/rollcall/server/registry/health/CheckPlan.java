@@ -7,6 +7,7 @@ import io.rollcall.client.wire.Excerpt;
 import io.rollcall.server.platform.config.checks.CheckMetadata;
 import io.rollcall.server.platform.config.checks.CheckRules;
 import io.rollcall.server.platform.config.checks.CheckSpec;
+import io.rollcall.server.platform.network.AllowList;
 import io.rollcall.server.platform.network.IpLiteral;
 import java.net.InetAddress;
 import java.util.Optional;
@@ -25,10 +26,28 @@ public sealed interface CheckPlan {
      *
      * @param address null if each check resolves the host
      * @param registrar the address that has registered the entry; null if unknown
+     * @param isOfOperator whether an operator of the whole node has chosen the target
      */
     record Checked(
-            CheckSpec spec, @Nullable InetAddress address, String host, int port, @Nullable InetAddress registrar)
+            CheckSpec spec,
+            @Nullable InetAddress address,
+            String host,
+            int port,
+            @Nullable InetAddress registrar,
+            boolean isOfOperator)
             implements CheckPlan {
+        /** Returns why the check may not connect to an address of its host; null if it may. */
+        @Nullable
+        CheckProblem refusal(InetAddress target, AllowList allowed) {
+            if (isOfOperator && allowed.permitsForOperator(target, port)) {
+                return null;
+            }
+            return allowed.refusal(target, port, registrar)
+                    .map(why -> new CheckProblem(
+                            why, AllowList.entryFor(target, port).orElse(null), false))
+                    .orElse(null);
+        }
+
         public CheckTarget targetAt(InetAddress permitted) {
             return new CheckTarget(
                     spec.kind(),
@@ -52,9 +71,22 @@ public sealed interface CheckPlan {
             new Unchecked(true, "settings are given for a check, but neither rollcall.check nor a rule asks for one");
     Unchecked NOT_ASKED = new Unchecked(false, "no rule and no metadata asks for a check");
 
-    static CheckPlan of(InstanceKey key, byte[] members, Supplier<Instance> decoded, CheckRules rules) {
-        boolean isUnchecked = rules.forApplication(key.app()).isEmpty() && !CheckMetadata.mayBeConfiguredIn(members);
-        return isUnchecked ? NOT_ASKED : of(decoded.get(), rules);
+    static CheckPlan of(InstanceKey key, byte[] members, Supplier<Instance> decoded, CheckSettings settings) {
+        if (!settings.enabled()) {
+            return OFF;
+        }
+        if (settings.rules().forApplication(key.app()).isEmpty() && !CheckMetadata.mayBeConfiguredIn(members)) {
+            return NOT_ASKED;
+        }
+        Instance instance = decoded.get();
+        // Nobody has asked for a default check, so it applies only if it can run.
+        return CheckMetadata.byDefault(instance.metadata())
+                .filter(spec -> !settings.rules().cover(key.app()))
+                .map(spec -> checked(instance, spec))
+                .filter(plan -> plan instanceof Checked checked
+                        && checked.address() != null
+                        && checked.refusal(checked.address(), settings.allowed()) == null)
+                .orElseGet(() -> of(instance, settings.rules()));
     }
 
     static CheckPlan of(Instance instance, CheckRules rules) {
@@ -85,7 +117,13 @@ public sealed interface CheckPlan {
         }
         String from = instance.metadata().get(CheckSpec.REGISTERED_FROM);
         InetAddress registrar = from == null ? null : IpLiteral.read(from).orElse(null);
-        return new Checked(spec, address.orElse(null), instance.hostName(), port, registrar);
+        return new Checked(
+                spec,
+                address.orElse(null),
+                instance.hostName(),
+                port,
+                registrar,
+                CheckSpec.OPERATOR.equals(instance.metadata().get(CheckSpec.REGISTERED_BY)));
     }
 
     /** Returns 0 if there is none. The answer of a TLS port to plain HTTP would not show whether it is healthy. */

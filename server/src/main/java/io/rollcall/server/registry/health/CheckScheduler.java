@@ -58,6 +58,7 @@ public final class CheckScheduler {
     private final Dialer dialer;
     private final HostLookup lookup;
     private final CheckSettings settings;
+    private final CheckAdmission admission;
     private final String self;
     private final Supplier<Set<String>> readyNodes;
     private final VerdictStore verdicts;
@@ -114,6 +115,7 @@ public final class CheckScheduler {
         this.dialer = dialer;
         this.lookup = lookup;
         this.settings = settings;
+        this.admission = new CheckAdmission(settings, lookup, loop);
         this.self = self;
         this.readyNodes = readyNodes;
         this.verdicts = verdicts;
@@ -130,7 +132,7 @@ public final class CheckScheduler {
         }
         change(() -> {
             try {
-                update(key, settings.enabled() ? CheckPlan.of(key, members, decoded, settings.rules()) : CheckPlan.OFF);
+                update(key, CheckPlan.of(key, members, decoded, settings));
             } finally {
                 if (outdated != null) {
                     outdated.queuedChanges.decrementAndGet();
@@ -393,6 +395,10 @@ public final class CheckScheduler {
 
     private void count(String event) {
         counters.merge("health." + event, 1L, Long::sum);
+    }
+
+    public CheckAdmission admission() {
+        return admission;
     }
 
     public Map<String, Long> counters() {

@@ -56,15 +56,8 @@ final class EntryCheck {
         lookupFailure = null;
         awaitsLookup = hasHostName();
         refusal = plan instanceof CheckPlan.Checked checked && checked.address() != null
-                ? refusal(checked, checked.address(), allowed)
+                ? checked.refusal(checked.address(), allowed)
                 : null;
-    }
-
-    private static @Nullable CheckProblem refusal(CheckPlan.Checked checked, InetAddress address, AllowList allowed) {
-        return allowed.refusal(address, checked.port(), checked.registrar())
-                .map(why -> new CheckProblem(
-                        why, AllowList.entryFor(address, checked.port()).orElse(null), false))
-                .orElse(null);
     }
 
     /** Whether each check must resolve the host. */
@@ -83,7 +76,7 @@ final class EntryCheck {
         List<InetAddress> candidates = found.isEmpty() && lastAddress != null ? List.of(lastAddress) : found;
         lastAddress = null;
         for (InetAddress address : candidates) {
-            refusal = refusal(checked, address, allowed);
+            refusal = checked.refusal(address, allowed);
             if (refusal == null) {
                 lastAddress = address;
                 return Optional.of(address);

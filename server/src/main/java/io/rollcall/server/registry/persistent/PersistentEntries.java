@@ -2,6 +2,7 @@ package io.rollcall.server.registry.persistent;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.ActionType;
+import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.StatusCounts;
@@ -15,17 +16,23 @@ import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.PersistentKeys;
 import io.rollcall.replication.replica.status.DrainedHosts;
+import io.rollcall.replication.replica.values.Marks;
+import io.rollcall.server.platform.config.checks.CheckSpec;
+import io.rollcall.server.registry.health.CheckAdmission;
 import io.rollcall.server.registry.health.CheckProblem;
 import io.rollcall.server.registry.health.CheckScheduler;
 import io.rollcall.server.registry.health.CheckState;
 import io.rollcall.server.registry.history.EntryHistory;
 import io.rollcall.server.registry.history.InstanceHistory;
 import io.rollcall.server.registry.view.ViewPublisher;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +43,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PersistentEntries implements PersistentKeys, AppliedListener {
     private final Map<InstanceKey, ShownEntry> entries = new ConcurrentHashMap<>();
+
+    /** The number of entries that an operator has stored, by stored application name. */
+    private final Map<String, Integer> ofOperators = new ConcurrentHashMap<>();
+
     private final NamespaceBytes bytes = new NamespaceBytes();
     private final ViewPublisher view;
     private final Loop loop;
@@ -120,6 +131,19 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
     public @Nullable PersistentEntry entry(InstanceKey key) {
         ShownEntry shown = entries.get(key);
         return shown == null ? null : shown.entry();
+    }
+
+    /** The stored names of the applications in which an operator has stored an entry. */
+    public Set<String> applicationsOfOperators() {
+        return Collections.unmodifiableSet(ofOperators.keySet());
+    }
+
+    /** See {@link CheckAdmission#refusal}. */
+    public CompletableFuture<Optional<String>> checkRefusal(@Nullable Instance before, Instance after) {
+        Joined parts = joined;
+        return parts == null
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : parts.checks.admission().refusal(before, after);
     }
 
     public Optional<CheckState> check(InstanceKey key) {
@@ -288,6 +312,8 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
         boolean known = before != null || parts.replica.get(key) != null;
         ShownEntry now =
                 ShownEntry.of(entry, failsCheck(key), known ? ActionType.MODIFIED : ActionType.ADDED, drainedHosts);
+        count(entry, 1);
+        count(before, -1);
         entries.put(key, now);
         bytes.add(key, EntryFootprint.of(entry) - EntryFootprint.of(before));
         view.show(now.forReaders());
@@ -298,11 +324,19 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
         parts.duplicates.addIfDue(key);
     }
 
+    private void count(@Nullable PersistentEntry entry, int change) {
+        if (entry != null
+                && Marks.find(entry.encoded(), CheckSpec.REGISTERED_BY).isPresent()) {
+            ofOperators.merge(entry.key().app(), change, (old, more) -> old + more == 0 ? null : old + more);
+        }
+    }
+
     /** @param last the entry if its instance may become ephemeral; null if it was cancelled */
     private void remove(InstanceKey key, @Nullable PersistentEntry last) {
         Joined parts = joined();
         ShownEntry gone = entries.remove(key);
         if (gone != null) {
+            count(gone.entry(), -1);
             bytes.add(key, -EntryFootprint.of(gone.entry()));
             LiveInstance ephemeral = parts.replica.own(key);
             view.show(

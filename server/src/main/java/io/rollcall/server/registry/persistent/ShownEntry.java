@@ -14,6 +14,7 @@ import io.rollcall.replication.replica.status.DrainedHosts;
 import io.rollcall.replication.replica.status.InstanceState;
 import io.rollcall.replication.replica.status.StatusRules;
 import io.rollcall.replication.replica.values.Marks;
+import io.rollcall.server.platform.config.checks.CheckMetadata;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +25,7 @@ record ShownEntry(PersistentEntry entry, boolean failsCheck, LiveInstance instan
         InstanceStatus override = entry.override();
         if (needsCopy(encoded)) {
             InstanceState state = StoredEntry.of(entry).state();
-            encoded = EncodedInstance.of(withVip(state.shown()));
+            encoded = EncodedInstance.of(withVip(CheckMetadata.withoutHeaders(state.shown())));
             override = state.status().override();
         } else {
             encoded = encoded.withStatus(
@@ -69,7 +70,7 @@ record ShownEntry(PersistentEntry entry, boolean failsCheck, LiveInstance instan
 
     /** Whether callers get another statement than the stored one. Only such entries are decoded. */
     static boolean needsCopy(EncodedInstance stored) {
-        return isBlank(stored.vips()) || StoredEntry.hasMarks(stored);
+        return isBlank(stored.vips()) || StoredEntry.hasMarks(stored) || CheckMetadata.mayHaveHeaders(stored.members());
     }
 
     /** Spring's {@code DiscoveryClient} finds instances only by vipAddress, so an entry without one gets its application's name. */

@@ -57,7 +57,7 @@ class TrueCausesTest {
                 "192.0.2.1|192.0.2.1:5432 is not in health.allow|Permit its address"
             })
     void a_health_check_that_cannot_run_shows_wherever_the_entry_is_listed(String ip, String cause, String next) {
-        node.persist(
+        node.restore(
                 Instance.of("DB", "d", ip, ip, new Port(5432, true)).withMetadata(Map.of("rollcall.check", "tcp")));
         node.pass(Duration.ofSeconds(1));
 

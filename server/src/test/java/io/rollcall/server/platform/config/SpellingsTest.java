@@ -137,7 +137,7 @@ class SpellingsTest {
         assertThat(config.get(Keys.HEALTH_CHECKS))
                 .usingRecursiveComparison()
                 .isEqualTo(CheckRules.parse("DB: tcp port=1; WEB: none"));
-        assertThat(config.get(Keys.HEALTH_ALLOW).refusal(local, 80, local)).isEmpty();
+        assertThat(Exposure.allowedTargets(config).refusal(local, 80, local)).isEmpty();
     }
 
     @Test

@@ -257,7 +257,7 @@ class RouteAccessTest {
     @ValueSource(booleans = {true, false})
     void each_caller_may_do_what_its_role_allows(boolean withLane) {
         try (LocalNode secured = LocalNode.of(access.settings(), withLane);
-                LocalNode open = LocalNode.of(Map.of(), withLane)) {
+                LocalNode open = LocalNode.of(Map.of(), withLane).trustingEurekaServers()) {
             for (Request request : REQUESTS) {
                 assertAnswers(secured, open, request, request.method(), "X-None", request.kind);
                 if (request.method().equals("GET")) {

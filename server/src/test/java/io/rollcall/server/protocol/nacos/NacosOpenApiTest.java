@@ -10,8 +10,10 @@ import io.rollcall.client.model.Port;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.protocol.nacos.http.OpenApiRoutes;
 import io.rollcall.testkit.HttpAnswer;
+import io.rollcall.testkit.Ports;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -157,6 +159,25 @@ class NacosOpenApiTest {
             JsonNode listed = NODE.local.json("/eureka/apps/VAULT").at("/application/instance/0");
             assertThat(listed.at("/securePort/@enabled").asBoolean()).isEqualTo(secure);
             assertThat(listed.at("/port/@enabled").asBoolean()).isEqualTo(!secure);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"OTHER: none, false", "DB: none, true"})
+    void a_dead_persistent_instance_is_unhealthy_unless_a_rule_turns_its_check_off(String rules, boolean isHealthy) {
+        try (NacosNode node = new NacosNode("health.enabled=true", "health.checks=" + rules)) {
+            String path = "/ns/instance?serviceName=db&ephemeral=false&ip=127.0.0.1&port=" + Ports.refusing();
+            node.send("POST", path, "").expect(200);
+            // Each of these rewrites the entry, which must keep its check.
+            node.send("POST", path, "").expect(200);
+            node.send("PUT", path + "&metadata=secure%3Dtrue", "").expect(200);
+
+            node.local.pass(Duration.ofMinutes(1));
+
+            assertThat(node.json(path).path("healthy").asBoolean()).isEqualTo(isHealthy);
+            assertThat(node.json(path).path("metadata").fieldNames())
+                    .toIterable()
+                    .containsExactly("secure");
         }
     }
 

@@ -182,8 +182,8 @@ class PersistentInstancesTest extends PersistentInstanceRequests {
         node.send("POST", NATIVE + "/mode?ephemeral=false", "").expect(200);
         assertThat(isPersistent("DB", "db-1")).isTrue();
         assertThat(node.stored(DB).encoded().instance().metadata())
-                .as("a change of the mode does not allow health checks")
-                .doesNotContainKey("rollcall.registered-from");
+                .as("whoever changes the mode is the registrar")
+                .containsEntry("rollcall.registered-from", "127.0.0.1");
         Eventually.until(() -> node.replica.get(DB) == null);
         assertThat(node.send("POST", NATIVE + "/mode?ephemeral=false", "").status())
                 .as("the instance already has this mode")

@@ -2,6 +2,7 @@ package io.rollcall.server.registry.persistent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.model.InstanceKey;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
@@ -14,6 +15,7 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -81,7 +83,15 @@ class CheckedEntriesTest {
     @Test
     void a_check_outside_the_allowed_networks_is_refused_and_reported() {
         try (LocalNode node = new LocalNode("health.enabled=true", "health.allow=registrar")) {
-            register(node, Map.of("rollcall.check", "tcp")).expect(200);
+            register(node, Map.of("rollcall.check", "tcp")).expectProblem(403, "health.allow");
+            assertThat(node.registry.size()).isZero();
+
+            // An entry that is stored already keeps its status, and its client may register it again.
+            register(node, Map.of()).expect(200);
+            node.restore(Objects.requireNonNull(node.registry.entry(new InstanceKey("DB", "db-1")))
+                    .instance()
+                    .withMoreMetadata(Map.of("rollcall.check", "tcp")));
+            register(node, Map.of("rollcall.check", "tcp", "version", "2")).expect(200);
             node.pass(Duration.ofSeconds(1));
 
             assertThat(node.json(DB).at("/check/standing").asText()).isEqualTo("REFUSED");

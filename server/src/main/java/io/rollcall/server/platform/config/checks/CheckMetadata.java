@@ -1,5 +1,6 @@
 package io.rollcall.server.platform.config.checks;
 
+import io.rollcall.client.model.Instance;
 import io.rollcall.client.wire.EncodedInstance;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -12,11 +13,38 @@ public final class CheckMetadata {
     static final String KIND = "rollcall.check";
     static final String SETTING = KIND + ".";
 
+    private static final String HEADER = SETTING + CheckOptions.HEADER;
+
     private CheckMetadata() {}
+
+    /** Whether a metadata entry is a header of the check. Its value is often a password, so no list may show it. */
+    public static boolean isHeader(String name) {
+        return name.startsWith(HEADER);
+    }
+
+    /** A cheap test that needs no decoding. */
+    public static boolean mayHaveHeaders(byte[] members) {
+        return new String(members, StandardCharsets.ISO_8859_1).contains(HEADER);
+    }
+
+    public static Instance withoutHeaders(Instance instance) {
+        if (!isConfiguredIn(instance.metadata())) {
+            return instance;
+        }
+        Map<String, String> metadata = new LinkedHashMap<>(instance.metadata());
+        return metadata.keySet().removeIf(CheckMetadata::isHeader) ? instance.withMetadata(metadata) : instance;
+    }
+
+    /** Returns the check that an entry gets if nothing configures one. */
+    public static Optional<CheckSpec> byDefault(Map<String, String> metadata) {
+        return Optional.of(CheckSpec.of("tcp"))
+                .filter(tcp -> "tcp".equals(metadata.get(CheckSpec.DEFAULT_CHECK)) && !isConfiguredIn(metadata));
+    }
 
     /** A cheap test, because most instances have no health check settings and need not be decoded. */
     public static boolean mayBeConfiguredIn(byte[] members) {
-        return new String(members, StandardCharsets.ISO_8859_1).contains(KIND);
+        String text = new String(members, StandardCharsets.ISO_8859_1);
+        return text.contains(KIND) || text.contains(CheckSpec.DEFAULT_CHECK);
     }
 
     /** Whether the instance has {@code rollcall.check=none}. */

@@ -169,6 +169,11 @@ public record CheckRules(List<Rule> rules) {
                 .collect(Collectors.joining("; "));
     }
 
+    /** Whether a rule applies, also one with the kind {@code none}. */
+    public boolean cover(String application) {
+        return rules.stream().anyMatch(rule -> Namespace.matches(rule.pattern, application));
+    }
+
     public Optional<CheckSpec> forApplication(String name) {
         for (Rule rule : rules) {
             if (Namespace.matches(rule.pattern, name)) {

@@ -13,6 +13,15 @@ public record CheckSpec(
     /** Metadata key for the registrar's address. Only the server sets it, because it can permit a target. */
     public static final String REGISTERED_FROM = "rollcall.registered-from";
 
+    /** Metadata key that shows that an operator has stored the entry. Only the server sets it. */
+    public static final String REGISTERED_BY = "rollcall.registered-by";
+
+    /** The value of {@link #REGISTERED_BY} that permits a target. An operator of some namespaces has another one. */
+    public static final String OPERATOR = "operator";
+
+    /** Metadata key for the kind of check that applies without a rule or other metadata. Only the server sets it. */
+    public static final String DEFAULT_CHECK = "rollcall.default-check";
+
     public enum Kind {
         TCP,
         /** Healthy if a plain HTTP request gets an expected status. */

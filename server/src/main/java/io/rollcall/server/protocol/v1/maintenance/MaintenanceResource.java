@@ -6,6 +6,7 @@ import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.feature.http.HttpCallers;
 import io.rollcall.server.feature.http.Refusals;
+import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.access.AuditedChange;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
@@ -24,6 +25,7 @@ import io.rollcall.server.protocol.v1.document.drains.MaintenanceDocument.State;
 import io.rollcall.server.protocol.v1.hosts.Inventory;
 import io.rollcall.server.protocol.v1.hosts.RulePolicy;
 import io.rollcall.server.registry.Caller;
+import io.rollcall.server.registry.Permissions;
 import io.rollcall.server.registry.drains.Baseline;
 import io.rollcall.server.registry.drains.LastingDrain;
 import io.rollcall.server.registry.drains.RuleTarget;
@@ -166,6 +168,23 @@ public final class MaintenanceResource {
             throw new ProblemException(Refusals.problem(
                     node.registry().permissions().refuse(request.caller(), "a maintenance rule", why)));
         }
+        request.selector().application().ifPresent(application -> requireNotReserved(request, application));
+    }
+
+    /** A rule would take an operator's entry out, in each namespace to which the request extends. */
+    private void requireNotReserved(MaintenanceRequest request, StoredName application) {
+        Permissions permissions = node.registry().permissions();
+        node.core().entries().applicationsOfOperators().stream()
+                .map(StoredName::new)
+                .filter(each -> each.shown().equals(application.shown())
+                        && request.controls(
+                                request.selector().in(each.namespace().name())))
+                .flatMap(each -> permissions.whyReserved(request.caller(), each).stream())
+                .findFirst()
+                .ifPresent(why -> {
+                    throw new ProblemException(
+                            Refusals.problem(permissions.refuse(request.caller(), "a maintenance rule", why)));
+                });
     }
 
     /** An interrupted command must not end or change its rule later, so the rounds stop when the client hangs up. */

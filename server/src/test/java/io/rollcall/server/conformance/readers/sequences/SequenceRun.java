@@ -64,7 +64,11 @@ final class SequenceRun implements Run {
     SequenceRun(Sequence sequence, Path folder) {
         cluster = new VirtualCluster(folder, sequence.nodes());
         cluster.members().forEach(VirtualNode::serveAllProtocols);
-        cluster.set("proxies.restart-grace=" + GRACE + "s", "health.enabled=true", "fallback=dev=public");
+        cluster.set(
+                "proxies.restart-grace=" + GRACE + "s",
+                "health.enabled=true",
+                "health.checks=*: none",
+                "fallback=dev=public");
         comparison = new Comparison(cluster, addresses.values(), sequence.namespaces());
     }
 

@@ -32,7 +32,6 @@ final class StatusModel {
     private boolean isHealthy = true;
     private int ownWeight;
     private boolean asksForCheck;
-    private boolean hasRegistrar;
 
     boolean isPersistent;
     boolean isPortClosed;
@@ -47,7 +46,7 @@ final class StatusModel {
         Map<String, String> metadata = new TreeMap<>(ownMetadata);
         settings.forEach((name, setting) -> metadata.put(name, setting.value));
         metadata.keySet().removeAll(Set.of(OVERRIDE, WEIGHT));
-        if (hasRegistrar) {
+        if (isPersistent) {
             metadata.put(Shown.REGISTRAR, "127.0.0.1");
         }
         int weight = setting(WEIGHT).map(Integer::parseInt).orElse(ownWeight);
@@ -103,9 +102,8 @@ final class StatusModel {
         return isChecked() && isPortClosed;
     }
 
-    /** The default of {@code health.allow} refuses the check of an entry without a registrar. */
     boolean isChecked() {
-        return asksForCheck && hasRegistrar;
+        return asksForCheck && isPersistent;
     }
 
     /** Whether Eureka's first rule would keep the report against this registration. */
@@ -123,7 +121,6 @@ final class StatusModel {
         ownMetadata.clear();
         ownMetadata.put("version", claim.version());
         asksForCheck = claim.checkPort() != 0;
-        hasRegistrar = isPersistent;
     }
 
     void changeMode() {
@@ -131,7 +128,6 @@ final class StatusModel {
         if (isPersistent && report.equals(UNKNOWN)) {
             report = reports();
         }
-        hasRegistrar = false;
     }
 
     void override(String status) {

@@ -120,7 +120,7 @@ class CausesBrowserTest extends HeadlessBrowserTest {
     @Test
     void a_health_check_that_cannot_run_is_marked_in_each_view() {
         try (LocalNode checking = new LocalNode("health.enabled=true")) {
-            checking.persist(Instance.of("DB", "db-1", "10.0.7", "10.0.7", new Port(5432, true))
+            checking.restore(Instance.of("DB", "db-1", "10.0.7", "10.0.7", new Port(5432, true))
                     .withMetadata(Map.of("rollcall.check", "tcp")));
             checking.pass(Duration.ofSeconds(1));
             open(checking.url());
