@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param failure why the remote cannot be read; null if it can
  * @param note a sentence about what the copy leaves out
  * @param usedBytes the heap that the copy takes
- * @param capacityBytes the heap that the copy may take now; 0 if the node runs an earlier release
+ * @param capacityBytes the heap that the copy may take now
  * @param serviceNotes sentences about single Kubernetes Services
  */
 public record RemoteReport(

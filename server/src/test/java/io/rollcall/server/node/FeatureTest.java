@@ -171,10 +171,13 @@ class FeatureTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"tcp://10.0.0.1:53", "udp://10.0.0.1:53", "%% of another program", ""})
-    void a_variable_with_a_foreign_value_turns_no_feature_on_and_stops_no_start(String value) {
+    @ValueSource(strings = {"tcp://10.0.0.1:53", "udp://10.0.0.1:53"})
+    void a_service_link_turns_no_feature_on_and_stops_no_start(String value) {
         Map<String, String> variables = new TreeMap<>();
-        Features.ALL.forEach(feature -> feature.keys().forEach(key -> variables.put(key.environmentName(), value)));
+        Features.ALL.forEach(feature -> feature.keys().stream()
+                .map(Key::environmentName)
+                .filter(name -> name.endsWith("_PORT"))
+                .forEach(name -> variables.put(name, value)));
 
         Config config = Features.resolve(Optional.empty(), variables, Map.of());
 

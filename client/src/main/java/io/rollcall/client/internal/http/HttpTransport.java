@@ -319,8 +319,8 @@ public final class HttpTransport implements RegistryTransport {
     }
 
     /**
-     * Returns the server's explanation of an error. The body is usually a problem document. It is plain text if an
-     * older node refuses a list, or a Eureka server refuses a registration.
+     * Returns the server's explanation of an error. The body is usually a problem document. It is plain text if a
+     * Eureka server refuses a registration.
      */
     private static String explanation(WholeAnswer response) {
         if (response.status() < 400) {

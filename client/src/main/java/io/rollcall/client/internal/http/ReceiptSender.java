@@ -14,7 +14,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
 /**
- * Sends the receipts with which a client confirms drains. A proxy, or an older node behind a load balancer, may refuse
+ * Sends the receipts with which a client confirms drains. A proxy may refuse
  * the receipts. Each drain would then time out. After a refusal, new watches at that server therefore declare for a
  * while that they do not confirm drains. Thread-safe.
  */

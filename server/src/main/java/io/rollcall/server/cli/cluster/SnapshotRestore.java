@@ -35,8 +35,7 @@ import picocli.CommandLine.Spec;
 
 /**
  * Restores the persistent entries in a file. Checks the whole file before the first change, and reads it again to send
- * the entries, so that a large one takes little memory. The command itself selects the entries of a namespace, so that
- * a node of an earlier release cannot restore others.
+ * the entries, so that a large one takes little memory.
  */
 @Command(
         name = "restore",
@@ -117,7 +116,7 @@ final class SnapshotRestore extends NodeCommand {
         return result.left().isEmpty() ? 0 : CommandFailedException.REFUSED;
     }
 
-    /** Refuses a restore that the node's limits would stop halfway. Nodes of earlier releases report no limits. */
+    /** Refuses a restore that the node's limits would stop halfway. */
     private static void requireRoom(NodeClient node, RestorePlan plan) {
         ClusterDocument cluster = node.get("cluster", ClusterDocument.class);
         int instances = Objects.requireNonNullElse(cluster.roomForInstances(), Integer.MAX_VALUE);

@@ -72,7 +72,7 @@ public record WatchResource(WatchHub hub, OwnStanding standing, ReceiptRelay rec
                 new WatchFilter(namespace, names(request, "apps"), names(request, "vips"), names(request, "prefix")));
     }
 
-    /** A route of its own, because a node of an earlier release would ignore a parameter and send everything. */
+    /** Watches only some applications. */
     @GET
     @Path("applications")
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, immediate = true, needsSync = true)

@@ -10,20 +10,15 @@ import com.github.tomakehurst.wiremock.stubbing.Scenario;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.cli.PatientMock;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
 class RaftAddTest {
     @AutoClose
     private final PatientMock mock = new PatientMock();
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "{\"code\":\"MEMBER_CATCHING_UP\",\"detail\":\"other words\"}",
-                "{\"detail\":\"the new member is still catching up, and is added when it has\"}"
-            })
-    void the_command_asks_again_while_the_new_member_catches_up(String problem) {
+    @Test
+    void the_command_asks_again_while_the_new_member_catches_up() {
+        String problem = "{\"code\":\"MEMBER_CATCHING_UP\",\"detail\":\"other words\"}";
         mock.stubFor(post(anyUrl())
                 .inScenario("add")
                 .whenScenarioStateIs(Scenario.STARTED)

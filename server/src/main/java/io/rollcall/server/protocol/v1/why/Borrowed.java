@@ -37,7 +37,7 @@ public final class Borrowed {
      *
      * @param app the stored name
      * @param origin that of a listed instance
-     * @param ranking empty without fallbacks, and from a node of an earlier release
+     * @param ranking empty without fallbacks
      */
     public static List<String> story(
             String app, Optional<String> origin, Optional<Ranking> ranking, ClusterDocument cluster) {
