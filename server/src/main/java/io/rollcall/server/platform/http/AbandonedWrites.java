@@ -6,10 +6,10 @@ import io.rollcall.server.platform.http.connections.HangUps;
 import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.platform.http.route.Route;
+import io.rollcall.server.platform.http.wire.QueueTime;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
-import org.glassfish.grizzly.Grizzly;
-import org.glassfish.grizzly.attributes.Attribute;
 import org.glassfish.grizzly.http.HttpRequestPacket;
 import org.glassfish.grizzly.http.Method;
 import org.glassfish.grizzly.nio.NIOConnection;
@@ -24,9 +24,6 @@ public final class AbandonedWrites {
     public static final String WHY =
             "this write may have waited for seconds, and its caller seems to have hung up; nothing was changed, so send it again";
 
-    private static final Attribute<Long> QUEUED_AT_NANOS =
-            Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("rollcall.queued-at");
-
     private final Pauses pauses;
     private final LongSupplier nanos;
     private final LongAdder dropped = new LongAdder();
@@ -38,9 +35,7 @@ public final class AbandonedWrites {
 
     /** Notes that a request begins to wait for the check of its login, or for a worker. The first wait counts. */
     void queued(HttpRequestPacket request) {
-        if (QUEUED_AT_NANOS.peek(request) == null) {
-            QUEUED_AT_NANOS.set(request, nanos.getAsLong());
-        }
+        QueueTime.note(request, nanos.getAsLong());
     }
 
     /** Returns the answer to a dropped request; null if it may run. The whole body must have been read. */
@@ -63,9 +58,9 @@ public final class AbandonedWrites {
     }
 
     private boolean mayHaveWaited(HttpRequestPacket request) {
-        Long queuedAt = QUEUED_AT_NANOS.peek(request);
+        OptionalLong queuedAt = QueueTime.nanos(request);
         return pauses.isRecovering()
-                || (queuedAt != null && nanos.getAsLong() - queuedAt >= Pauses.LONG_WAIT.toNanos());
+                || (queuedAt.isPresent() && nanos.getAsLong() - queuedAt.getAsLong() >= Pauses.LONG_WAIT.toNanos());
     }
 
     /** The registry refuses such a cancel if the instance has registered since, so it can run at any time. */

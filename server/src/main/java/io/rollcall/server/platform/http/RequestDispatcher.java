@@ -182,7 +182,7 @@ final class RequestDispatcher extends HttpHandler {
                 return;
             }
             Reply cached = answerFast(route, request, NO_BODY);
-            if (cached instanceof Reply.Whole) {
+            if (cached instanceof Reply.Whole || cached instanceof Reply.InPieces) {
                 sender.send(request, response, cached);
                 return;
             }

@@ -12,7 +12,6 @@ import io.rollcall.server.platform.http.route.DirectResource;
 import io.rollcall.server.platform.http.route.FastPath;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
-import io.rollcall.server.registry.format.Rendering;
 import io.rollcall.server.registry.read.Query;
 import io.rollcall.server.registry.read.RegistryReader;
 import io.rollcall.server.registry.watch.CallerTable;
@@ -105,12 +104,11 @@ public record ApplicationListResource(RegistryReader reader, Pollers pollers, Ca
         if (!(query instanceof Query.Own && INSPECTOR.equals(request.getHeader(HttpTransport.APPLICATION_HEADER)))) {
             countPoll(request, RelayHeader.parse(request.getHeader(RelayHeader.NAME)));
         }
-        Rendering rendering = Negotiation.list(request);
-        return Negotiation.reply(Objects.requireNonNull(reader.eureka().read(query, rendering)), rendering);
+        return Objects.requireNonNull(Negotiation.reply(reader, query, request));
     }
 
-    private Reply.@Nullable Whole cached(Query query, HttpRequestPacket request, int mostBytes) {
-        Reply.Whole reply = Negotiation.cached(reader, query, request, mostBytes);
+    private @Nullable Reply cached(Query query, HttpRequestPacket request, int mostBytes) {
+        Reply reply = Negotiation.cached(reader, query, request, mostBytes);
         if (reply != null) {
             // A node of another region sends a query, so it never takes this path.
             countPoll(request, Duration.ZERO);
@@ -127,14 +125,14 @@ public record ApplicationListResource(RegistryReader reader, Pollers pollers, Ca
 
     record CachedList(ApplicationListResource lists) implements FastPath {
         @Override
-        public Reply.@Nullable Whole answer(HttpRequestPacket request, byte[] body, int mostBytes) {
+        public @Nullable Reply answer(HttpRequestPacket request, byte[] body, int mostBytes) {
             return lists.cached(new Query.All(ContextPath.namespace(request)), request, mostBytes);
         }
     }
 
     record CachedDelta(ApplicationListResource lists) implements FastPath {
         @Override
-        public Reply.@Nullable Whole answer(HttpRequestPacket request, byte[] body, int mostBytes) {
+        public @Nullable Reply answer(HttpRequestPacket request, byte[] body, int mostBytes) {
             return lists.deltaEnabled
                     ? lists.cached(new Query.Delta(ContextPath.namespace(request)), request, mostBytes)
                     : null;

@@ -5,8 +5,10 @@ import io.rollcall.server.feature.http.AcceptedTypes;
 import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.reply.Reply;
+import io.rollcall.server.platform.http.wire.QueueTime;
 import io.rollcall.server.registry.format.Answer;
 import io.rollcall.server.registry.format.Rendering;
+import io.rollcall.server.registry.read.EurekaLists;
 import io.rollcall.server.registry.read.Query;
 import io.rollcall.server.registry.read.RegistryReader;
 import jakarta.ws.rs.core.Response;
@@ -73,18 +75,25 @@ final class Negotiation {
         return headers;
     }
 
-    static Reply reply(Answer answer, Rendering rendering) {
+    /** Returns the answer to a query, or null if its application does not exist. */
+    static @Nullable Reply reply(RegistryReader reader, Query query, HttpRequestPacket request) {
+        Rendering rendering = list(request);
+        Answer answer =
+                reader.eureka().read(query, rendering, QueueTime.nanos(request).orElse(EurekaLists.NOW));
+        return answer == null ? null : reply(answer, rendering);
+    }
+
+    private static Reply reply(Answer answer, Rendering rendering) {
+        if (answer instanceof Answer.InPieces large) {
+            return new Reply.InPieces(headers(rendering), large.pieces(), large.length());
+        }
         return answer instanceof Answer.Whole whole
-                ? reply(whole, rendering)
+                ? new Reply.Whole(HttpStatus.OK_200, headers(rendering), whole.bytes())
                 : new Reply.Streamed(headers(rendering), answer::writeTo);
     }
 
-    static Reply.Whole reply(Answer.Whole whole, Rendering rendering) {
-        return new Reply.Whole(HttpStatus.OK_200, headers(rendering), whole.bytes());
-    }
-
     /** Answers a plain read in JSON; null if the read is not plain or the cache has no current answer. */
-    static Reply.@Nullable Whole cached(RegistryReader reader, Query query, HttpRequestPacket request, int mostBytes) {
+    static @Nullable Reply cached(RegistryReader reader, Query query, HttpRequestPacket request, int mostBytes) {
         String accept = request.getHeader(Header.Accept);
         if (accept == null
                 || !isPlainJson(accept)
@@ -95,21 +104,19 @@ final class Negotiation {
             return null;
         }
         Rendering rendering = list(request);
-        return reader.eureka().ready(query, rendering) instanceof Answer.Whole whole && whole.length() <= mostBytes
-                ? reply(whole, rendering)
-                : null;
+        Answer.InMemory answer = reader.eureka().ready(query, rendering);
+        return answer != null && answer.length() <= mostBytes ? reply(answer, rendering) : null;
     }
 
     /** Answers a query; 404 if its application does not exist. */
     static Response read(RegistryReader reader, Query query, HttpRequestPacket request) {
-        Rendering rendering = list(request);
-        Answer answer = reader.eureka().read(query, rendering);
-        if (answer == null) {
+        Reply reply = reply(reader, query, request);
+        if (reply == null) {
             return Response.status(404).build();
         }
         // Without a type, Jersey would search for one that fits the entity.
-        return Response.ok(reply(answer, rendering))
-                .header("Content-Type", rendering.format().contentType())
+        return Response.ok(reply)
+                .header("Content-Type", list(request).format().contentType())
                 .build();
     }
 

@@ -4,14 +4,31 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
+import java.util.List;
 
 /** A rendered answer that can be sent any number of times. One that is too large for the cache is rendered each time. */
 @FunctionalInterface
 public interface Answer {
     void writeTo(OutputStream out) throws IOException;
 
-    /** An answer in memory. */
-    final class Whole implements Answer {
+    /** An answer that is rendered already. */
+    sealed interface InMemory extends Answer {
+        int length();
+    }
+
+    /** An answer in arrays that other versions of the answer share. */
+    record InPieces(List<byte[]> pieces, int length) implements InMemory {
+
+        @Override
+        public void writeTo(OutputStream out) throws IOException {
+            for (byte[] piece : pieces) {
+                out.write(piece);
+            }
+        }
+    }
+
+    /** An answer in one buffer. */
+    final class Whole implements InMemory {
         private final ByteBuffer bytes;
 
         public Whole(ByteBuffer bytes) {
@@ -22,6 +39,7 @@ public interface Answer {
             return new Whole(ByteBuffer.wrap(bytes));
         }
 
+        @Override
         public int length() {
             return bytes.limit();
         }

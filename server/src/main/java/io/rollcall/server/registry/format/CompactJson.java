@@ -4,11 +4,9 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import io.rollcall.client.model.DataCenter;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.RegisteredInstance;
-import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.client.wire.InstanceWriter;
 import io.rollcall.client.wire.Json;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,44 +16,26 @@ import java.util.Map;
  * version and the hash code. Stateless, safe for any thread.
  */
 public final class CompactJson {
-    private static final byte[] COMMA = {','};
     private static final List<String> DATA_CENTER_FIELDS =
             List.of("instance-id", "public-ipv4", "public-hostname", "local-ipv4", "availability-zone");
 
     private CompactJson() {}
 
     /** The layout of a full list, a delta, or the instances of a virtual address. */
-    public static ListLayout list(String version, String hash) {
+    public static ListLayout<RegisteredInstance> list(String version, String hash) {
         return layout(
                 "{\"applications\":{\"application\":[",
                 "],\"versions__delta\":\"" + version + "\",\"apps__hashcode\":\"" + hash + "\"}}");
     }
 
     /** The layout of a document with one application. */
-    public static ListLayout application() {
+    public static ListLayout<RegisteredInstance> application() {
         return layout("{\"application\":", "}");
     }
 
-    private static ListLayout layout(String head, String tail) {
-        return new ListLayout(
-                EurekaJson.utf8(head),
-                EurekaJson::applicationHead,
-                CompactJson::instances,
-                COMMA,
-                EurekaJson.utf8("]}"),
-                EurekaJson.utf8(tail));
-    }
-
-    /** Returns the elements of an array, without its brackets. */
-    private static byte[] instances(List<RegisteredInstance> instances) {
-        byte[] array = Json.write(json -> {
-            json.writeStartArray();
-            for (RegisteredInstance registered : instances) {
-                writeInstance(json, registered);
-            }
-            json.writeEndArray();
-        });
-        return Arrays.copyOfRange(array, 1, array.length - 1);
+    private static ListLayout<RegisteredInstance> layout(String head, String tail) {
+        return ListLayout.json(
+                head, (out, registered) -> out.add(Json.write(json -> writeInstance(json, registered))), tail);
     }
 
     private static void writeInstance(JsonGenerator json, RegisteredInstance registered) throws IOException {

@@ -31,7 +31,7 @@ public final class EurekaXml {
     }
 
     /** The layout of a full list, a delta, or the instances of a virtual address. */
-    public static ListLayout list(String version, String hash, boolean compact) {
+    public static ListLayout<RegisteredInstance> list(String version, String hash, boolean compact) {
         byte[] counts = write(compact, 1, xml -> {
             xml.leaf("versions__delta", version);
             xml.leaf("apps__hashcode", hash);
@@ -44,17 +44,17 @@ public final class EurekaXml {
     }
 
     /** The layout of a document with one application. */
-    public static ListLayout application(boolean compact) {
+    public static ListLayout<RegisteredInstance> application(boolean compact) {
         return layout(NOTHING, 0, compact, NOTHING);
     }
 
     /** @param depth number of elements around an application */
-    private static ListLayout layout(byte[] head, int depth, boolean compact, byte[] tail) {
+    private static ListLayout<RegisteredInstance> layout(byte[] head, int depth, boolean compact, byte[] tail) {
         byte[] start = EurekaJson.utf8((depth == 0 ? "" : line(compact, depth)) + "<application>");
-        return new ListLayout(
+        return new ListLayout<>(
                 head,
                 name -> Pieces.join(List.of(start, write(compact, depth + 1, xml -> xml.leaf("name", name)))),
-                instances -> write(compact, depth + 1, xml -> writeInstances(xml, instances, compact)),
+                (out, registered) -> out.add(write(compact, depth + 1, xml -> writeInstance(xml, registered, compact))),
                 NOTHING,
                 EurekaJson.utf8(line(compact, depth) + "</application>"),
                 tail);
@@ -69,14 +69,12 @@ public final class EurekaXml {
         return write(false, 0, xml -> XmlInstanceWriter.full(xml, "instance", registered));
     }
 
-    private static void writeInstances(XmlOut xml, List<RegisteredInstance> instances, boolean compact)
+    private static void writeInstance(XmlOut xml, RegisteredInstance registered, boolean compact)
             throws XMLStreamException {
-        for (RegisteredInstance registered : instances) {
-            if (compact) {
-                XmlInstanceWriter.compact(xml, registered);
-            } else {
-                XmlInstanceWriter.full(xml, "instance", registered);
-            }
+        if (compact) {
+            XmlInstanceWriter.compact(xml, registered);
+        } else {
+            XmlInstanceWriter.full(xml, "instance", registered);
         }
     }
 

@@ -21,8 +21,47 @@ import java.util.function.ToLongFunction;
 public record InstanceJson(ToLongFunction<Lease> times, BooleanSupplier hasEurekaPeers) {
     private static final byte[] APP = EurekaJson.utf8("\"app\":\"");
 
-    /** Appends the complete object. The fields that a renewal changes come first, so that the rest stays the same. */
-    public void write(JsonBytes json, LiveInstance shown) {
+    /** An instance with the time of a renewal. Unlike an instance with its lease, it always has the same text. */
+    public record Renewed(LiveInstance shown, long renewedAtMillis) {
+
+        public RegisteredInstance decoded() {
+            Lease lease = shown.lease();
+            return new RegisteredInstance(
+                    Namespace.shown(shown.encoded().instance()).withStatus(shown.status()),
+                    new Registration(
+                            shown.overriddenStatus(),
+                            lease.registeredAtMillis(),
+                            renewedAtMillis,
+                            evictedAt(shown),
+                            lease.serviceUpAtMillis(),
+                            shown.lastUpdatedMillis(),
+                            shown.action(),
+                            false));
+        }
+    }
+
+    /** The instance with its latest renewal. */
+    public Renewed renewed(LiveInstance shown) {
+        return new Renewed(shown, times.applyAsLong(shown.lease()));
+    }
+
+    /** The layout of a full list, a delta, or the instances of a virtual address. */
+    public ListLayout<Renewed> list(String version, String hash) {
+        return ListLayout.json(
+                "{\"applications\":{\"versions__delta\":\"" + version + "\",\"apps__hashcode\":\"" + hash
+                        + "\",\"application\":[",
+                this::write,
+                "]}}");
+    }
+
+    /** The layout of a document with one application. */
+    public ListLayout<Renewed> application() {
+        return ListLayout.json("{\"application\":", this::write, "}");
+    }
+
+    /** Appends the complete object. */
+    public void write(JsonBytes json, Renewed renewed) {
+        LiveInstance shown = renewed.shown;
         Lease lease = shown.lease();
         json.add("{\"leaseInfo\":{\"renewalIntervalInSecs\":")
                 .add(shown.encoded().lease().renewalSeconds())
@@ -31,17 +70,12 @@ public record InstanceJson(ToLongFunction<Lease> times, BooleanSupplier hasEurek
                 .add(",\"registrationTimestamp\":")
                 .add(lease.registeredAtMillis())
                 .add(",\"lastRenewalTimestamp\":")
-                .add(times.applyAsLong(lease))
+                .add(renewed.renewedAtMillis)
                 .add(",\"evictionTimestamp\":")
                 .add(evictedAt(shown))
                 .add(",\"serviceUpTimestamp\":")
                 .add(lease.serviceUpAtMillis())
                 .add("},");
-        writeUnchanging(json, shown);
-    }
-
-    /** Appends the fields after the lease, which only a change of the instance alters. */
-    public void writeUnchanging(JsonBytes json, LiveInstance shown) {
         statement(json, shown)
                 .add(",\"status\":\"")
                 .add(shown.status().name())
@@ -72,21 +106,6 @@ public record InstanceJson(ToLongFunction<Lease> times, BooleanSupplier hasEurek
             name++;
         }
         return json.add(members, 0, name).add(members, name + prefix, members.length);
-    }
-
-    public RegisteredInstance decode(LiveInstance shown) {
-        Lease lease = shown.lease();
-        return new RegisteredInstance(
-                Namespace.shown(shown.encoded().instance()).withStatus(shown.status()),
-                new Registration(
-                        shown.overriddenStatus(),
-                        lease.registeredAtMillis(),
-                        times.applyAsLong(lease),
-                        evictedAt(shown),
-                        lease.serviceUpAtMillis(),
-                        shown.lastUpdatedMillis(),
-                        shown.action(),
-                        false));
     }
 
     private static long evictedAt(LiveInstance shown) {

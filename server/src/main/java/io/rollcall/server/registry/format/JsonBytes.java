@@ -3,7 +3,7 @@ package io.rollcall.server.registry.format;
 import java.util.Arrays;
 
 /**
- * A growing array of JSON bytes. Answers consist mostly of numbers and of bytes that were checked and escaped at
+ * A growing array of JSON or XML bytes. Answers consist mostly of numbers and of bytes that were checked and escaped at
  * registration; a general JSON generator would do both again. Not thread-safe.
  */
 public final class JsonBytes {

@@ -1,57 +1,61 @@
 package io.rollcall.server.registry.format;
 
-import io.rollcall.client.model.RegisteredInstance;
-import java.io.IOException;
-import java.util.Collection;
+import io.rollcall.client.wire.EurekaJson;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * The layout of a document with applications in one format. A document is written in pieces, a few instances at a time,
- * so that a large one need not be in memory.
+ * The layout of a document with applications in one format. A document is written a few instances at a time, so that a
+ * large one need not be in memory.
  *
  * @param applicationStart returns the text before the instances of the application with that name
- * @param instances renders consecutive instances of one application
- * @param separator the text between two applications, and between two results of {@code instances}
+ * @param instance appends one instance
+ * @param separator the text between two applications, and between two instances
  */
 @SuppressWarnings("ArrayRecordComponent") // never modified or compared
-public record ListLayout(
+public record ListLayout<T>(
         byte[] head,
         Function<String, byte[]> applicationStart,
-        Function<List<RegisteredInstance>, byte[]> instances,
+        BiConsumer<JsonBytes, T> instance,
         byte[] separator,
         byte[] applicationEnd,
         byte[] tail) {
 
-    /**
-     * Writes a document.
-     *
-     * @param applications the instances of each application, in at least one part
-     * @param application returns the name of a part's application
-     * @param rendered returns the result of {@link #instances} for a part
-     */
-    public <P> void write(
-            Pieces.Sink out,
-            Collection<List<P>> applications,
-            Function<P, String> application,
-            Function<P, byte[]> rendered)
-            throws IOException {
-        out.add(head);
-        boolean isFirst = true;
-        for (List<P> parts : applications) {
-            if (!isFirst) {
-                out.add(separator);
-            }
-            isFirst = false;
-            out.add(applicationStart.apply(application.apply(parts.get(0))));
-            for (int i = 0; i < parts.size(); i++) {
-                if (i > 0) {
-                    out.add(separator);
-                }
-                out.add(rendered.apply(parts.get(i)));
-            }
-            out.add(applicationEnd);
+    private static final byte[] COMMA = {','};
+    private static final byte[] END_OF_JSON_APPLICATION = EurekaJson.utf8("]}");
+
+    static <T> ListLayout<T> json(String head, BiConsumer<JsonBytes, T> instance, String tail) {
+        return new ListLayout<>(
+                EurekaJson.utf8(head),
+                EurekaJson::applicationHead,
+                instance,
+                COMMA,
+                END_OF_JSON_APPLICATION,
+                EurekaJson.utf8(tail));
+    }
+
+    /** The same layout for instances of another type. */
+    public <S> ListLayout<S> from(Function<S, T> convert) {
+        return new ListLayout<>(
+                head,
+                applicationStart,
+                (out, source) -> instance.accept(out, convert.apply(source)),
+                separator,
+                applicationEnd,
+                tail);
+    }
+
+    /** Appends the text before the first instance of an application, which also ends the preceding application. */
+    public void beginApplication(JsonBytes out, String name, boolean isFirst) {
+        if (!isFirst) {
+            out.add(applicationEnd).add(separator);
         }
-        out.add(tail);
+        out.add(applicationStart.apply(name));
+    }
+
+    /** The text after the last instance. */
+    public byte[] end(boolean hasInstances) {
+        return hasInstances ? Pieces.join(List.of(applicationEnd, tail)) : tail;
     }
 }

@@ -21,7 +21,7 @@ final class XmlOut {
     /** A line break and the indentation of the deepest element. No document here has more than seven levels. */
     private static final char[] LINE = ("\n" + "  ".repeat(8)).toCharArray();
 
-    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream(8_192);
+    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream(0);
     private final XMLStreamWriter writer;
     private final boolean compact;
     private int depth;

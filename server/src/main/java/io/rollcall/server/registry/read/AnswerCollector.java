@@ -1,21 +1,16 @@
 package io.rollcall.server.registry.read;
 
 import io.rollcall.server.platform.memory.Grant;
-import io.rollcall.server.platform.memory.HeapBudget;
-import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.registry.format.Answer;
-import io.rollcall.server.registry.format.Content;
 import io.rollcall.server.registry.format.Pieces;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 
-/** Renders answers into memory, as far as the budget grants it. Thread-safe. */
-record AnswerCollector(HeapBudget budget) {
+/** Collects one answer in memory, as far as the heap budget allows. Not thread-safe. */
+final class AnswerCollector implements Pieces.Sink, RenderedRow.Room {
 
-    /** An answer of this size is collected even if the cache has no room. */
+    /** An answer of this size is collected even if the cache has no room, and is joined into one array. */
     private static final int SMALL_BYTES = 256 << 10;
 
     /** Why an answer was not collected. It must be streamed. */
@@ -30,25 +25,36 @@ record AnswerCollector(HeapBudget budget) {
         }
     }
 
-    Answer.Whole collect(Content content) throws MustStreamException {
-        long room = Math.min(budget.capacity(Share.CACHED_ANSWERS), budget.capacity(Share.READS));
-        long maxBytes = Math.max(SMALL_BYTES, Math.min(room / 2, budget.heapBytes() / 16));
-        List<byte[]> pieces = new ArrayList<>();
-        AtomicLong length = new AtomicLong();
-        try (Grant grant = new Grant(budget)) {
-            content.writeTo(piece -> {
-                boolean isTooLarge = length.addAndGet(piece.length) > maxBytes;
-                // Joining the pieces takes the same memory again.
-                if (isTooLarge || !grant.tryTake(2L * piece.length)) {
-                    throw new MustStreamException(isTooLarge);
-                }
-                pieces.add(piece);
-            });
-            return Answer.Whole.of(Pieces.join(pieces));
-        } catch (MustStreamException noRoom) {
-            throw noRoom;
-        } catch (IOException impossible) {
-            throw new UncheckedIOException("writing to memory failed", impossible);
+    private final Grant grant;
+    private final long maxBytes;
+    private final List<byte[]> pieces = new ArrayList<>();
+    private long length;
+
+    AnswerCollector(Grant grant, long maxBytes) {
+        this.grant = grant;
+        this.maxBytes = Math.max(SMALL_BYTES, Math.min(maxBytes, Integer.MAX_VALUE));
+    }
+
+    @Override
+    public void take(long bytes) throws MustStreamException {
+        if (!grant.tryTake(bytes)) {
+            throw new MustStreamException(false);
         }
+    }
+
+    @Override
+    public void add(byte[] piece) throws MustStreamException {
+        length += piece.length;
+        if (length > maxBytes) {
+            throw new MustStreamException(true);
+        }
+        pieces.add(piece);
+    }
+
+    /** A large answer stays in pieces, so that its versions share their memory, also while slow clients read them. */
+    Answer.InMemory answer() {
+        return length <= SMALL_BYTES
+                ? Answer.Whole.of(Pieces.join(pieces))
+                : new Answer.InPieces(List.copyOf(pieces), Math.toIntExact(length));
     }
 }

@@ -1,169 +1,133 @@
 package io.rollcall.server.registry.read;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
-import io.rollcall.client.model.StatusCounts;
-import io.rollcall.client.model.Vips;
-import io.rollcall.server.platform.memory.MappedList;
-import io.rollcall.server.platform.memory.PinnedList;
+import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.registry.format.CompactJson;
-import io.rollcall.server.registry.format.Content;
+import io.rollcall.server.registry.format.Deflated;
 import io.rollcall.server.registry.format.EurekaXml;
 import io.rollcall.server.registry.format.InstanceJson;
+import io.rollcall.server.registry.format.InstanceJson.Renewed;
+import io.rollcall.server.registry.format.JsonBytes;
 import io.rollcall.server.registry.format.ListLayout;
+import io.rollcall.server.registry.format.Pieces;
 import io.rollcall.server.registry.format.Rendering;
-import io.rollcall.server.registry.view.ApplicationView;
+import io.rollcall.server.registry.read.AnswerSegment.Ending;
 import io.rollcall.server.registry.view.Block;
-import io.rollcall.server.registry.view.BlockCache;
-import io.rollcall.server.registry.view.RegistryView;
-import java.util.ArrayList;
-import java.util.Collection;
+import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
-import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Renders answers from a view. {@link FullJson} writes the most common format; compact JSON and XML are rendered and
- * cached for each block. Thread-safe.
- */
+/** Renders one answer as a sequence of {@link AnswerSegment}s, in any format. It keeps no instance in memory. Not thread-safe. */
 final class AnswerRenderer {
-    /** Java clients that read -1 would fetch the full list without end. */
-    private static final String FULL_VERSION = "1";
-
-    private static final String VIP_VERSION = "-1";
-    private static final int MOST_KEPT_PLAIN = 1_000;
 
     private final InstanceJson instances;
-    private final ViewPins pins;
-    private final BlockCache compressed;
-    private final FullJson fullJson;
+    private final ListLayout<Renewed> layout;
+    private final Pieces.Sink out;
+    private final Deflated.@Nullable GzipMember gzip;
 
-    private final Cache<Block, byte[]> xml = perBlock();
-    private final Cache<Block, byte[]> compactXml = perBlock();
-    private final Cache<Block, byte[]> compactJson = perBlock();
+    /** That of the last added segment. */
+    private @Nullable Ending ending;
 
-    /** The content of a list, in any format. */
-    private record Listing(String version, StatusCounts counts, Collection<List<Block>> applications) {}
-
-    /**
-     * @param blocks all that {@code content} keeps of the view
-     * @param isWorthKeeping false if the answer is better streamed than rendered into memory
-     */
-    record Plan(Content content, PinnedList<Block> blocks, boolean isWorthKeeping) {}
-
-    /** Caches nothing before the first {@link #trim}. */
-    AnswerRenderer(InstanceJson instances, ViewPins pins, BlockCache compressed) {
-        this.compressed = compressed;
-        this.pins = pins;
+    /** Writes the start of the answer. */
+    AnswerRenderer(InstanceJson instances, ListLayout<Renewed> layout, boolean compresses, Pieces.Sink out)
+            throws IOException {
         this.instances = instances;
-        this.fullJson = new FullJson(instances, compressed);
+        this.layout = layout;
+        this.out = out;
+        this.gzip = compresses ? new Deflated.GzipMember(out) : null;
+        addText(layout.head());
     }
 
-    private static Cache<Block, byte[]> perBlock() {
-        return Caffeine.newBuilder()
-                .weakKeys()
-                .maximumWeight(0)
-                .weigher((Block block, byte[] bytes) -> BlockCache.OVERHEAD_BYTES + bytes.length)
-                .build();
+    static ListLayout<Renewed> layout(Query query, Rendering rendering, AnswerContent content, InstanceJson instances) {
+        boolean isList = !(query instanceof Query.OneApplication);
+        String version = content.version();
+        String hash = content.counts().appsHashCode();
+        if (rendering.format() == Rendering.Format.XML) {
+            boolean compact = rendering.compact();
+            return (isList ? EurekaXml.list(version, hash, compact) : EurekaXml.application(compact))
+                    .from(Renewed::decoded);
+        }
+        if (rendering.compact()) {
+            return (isList ? CompactJson.list(version, hash) : CompactJson.application()).from(Renewed::decoded);
+        }
+        return isList ? instances.list(version, hash) : instances.application();
+    }
+
+    /** Whether a segment of an earlier answer can be the next one. */
+    boolean fits(AnswerSegment segment) {
+        return gzip == null ? (segment.before() == null) == (ending == null) : Objects.equals(segment.before(), ending);
     }
 
     /**
-     * Limits the compressed blocks to half of {@code capacity} bytes, and the blocks in other formats to a quarter.
-     * Returns what all of them take.
+     * Renders the next segment, but does not add it.
+     *
+     * @param known an earlier ending with the same last instance. Its renewal time is kept, so that the following
+     *     segment still fits
      */
-    long trim(Supplier<Collection<RegistryView>> views, long capacity) {
-        compressed.trim(views, capacity / 2);
-        long used = 0;
-        for (Cache<Block, byte[]> cache : List.of(compactJson, xml, compactXml)) {
-            var eviction = cache.policy().eviction().orElseThrow();
-            eviction.setMaximum(Math.max(0, capacity / 4 - used));
-            used += eviction.weightedSize().orElseThrow();
-        }
-        return used + compressed.bytes();
-    }
-
-    Plan plan(Query query, Rendering rendering, RegistryView view) {
-        boolean isXml = rendering.format() == Rendering.Format.XML;
-        boolean isFullJson = !isXml && !rendering.compact();
-        if (query instanceof Query.OneApplication one) {
-            PinnedList<Block> blocks = pins.ofBlocks(
-                    Objects.requireNonNull(view.applications().get(one.name())).blocks());
-            if (isFullJson) {
-                return new Plan(fullJson.application(blocks, rendering.gzip()), blocks, true);
+    AnswerSegment render(BlockRun run, int from, int to, @Nullable Ending known) {
+        LiveInstance last = run.lastBefore(to);
+        Ending next = known != null
+                ? known
+                : new Ending(new WeakReference<>(last), instances.renewed(last).renewedAtMillis());
+        List<Block> blocks = run.blocks().subList(from, to);
+        JsonBytes text =
+                new JsonBytes((int) (blocks.stream().mapToLong(Block::jsonBytes).sum()
+                        + 2L * last.encoded().members().length));
+        addDictionary(text);
+        int start = text.length();
+        for (int at = from; at < to; at++) {
+            Block block = run.blocks().get(at);
+            boolean beginsApplication = run.firsts().get(at);
+            if (beginsApplication) {
+                layout.beginApplication(text, block.application(), ending == null && at == from);
             }
-            ListLayout layout = isXml ? EurekaXml.application(rendering.compact()) : CompactJson.application();
-            return new Plan(content(layout, List.of(blocks), rendering, false), blocks, true);
+            for (int i = 0; i < block.size(); i++) {
+                if (i > 0 || !beginsApplication) {
+                    text.add(layout.separator());
+                }
+                LiveInstance shown = block.instances().get(i);
+                boolean isLast = at == to - 1 && i == block.size() - 1;
+                layout.instance()
+                        .accept(text, isLast ? new Renewed(shown, next.renewedAtMillis()) : instances.renewed(shown));
+            }
         }
-        Listing listing = listing(query, view);
-        String hash = listing.counts.appsHashCode();
-        PinnedList<Block> blocks = pins.ofBlocks(
-                listing.applications.stream().flatMap(List::stream).toList());
-        List<List<Block>> applications = byApplication(blocks, listing);
-        if (isFullJson) {
-            boolean isWorthKeeping =
-                    rendering.gzip() || query instanceof Query.VirtualAddress || size(listing) <= MOST_KEPT_PLAIN;
-            return new Plan(
-                    fullJson.list(listing.version, hash, applications, rendering.gzip()), blocks, isWorthKeeping);
-        }
-        ListLayout layout = isXml
-                ? EurekaXml.list(listing.version, hash, rendering.compact())
-                : CompactJson.list(listing.version, hash);
-        return new Plan(content(layout, applications, rendering, query instanceof Query.All), blocks, true);
+        Deflated deflated = gzip == null ? null : Deflated.of(text.array(), start, text.length());
+        return new AnswerSegment(
+                run.content(from, to), ending, next, deflated == null ? text.toArray() : deflated.bytes(), deflated);
     }
 
-    /** Divides the blocks of a listing again, without another reference to them. */
-    private static List<List<Block>> byApplication(List<Block> blocks, Listing listing) {
-        List<List<Block>> applications = new ArrayList<>();
-        int from = 0;
-        for (List<Block> application : listing.applications) {
-            applications.add(blocks.subList(from, from + application.size()));
-            from += application.size();
+    /** Without a dictionary, the first instance of each segment would take five times as many bytes. */
+    private void addDictionary(JsonBytes text) {
+        LiveInstance before =
+                gzip == null || ending == null ? null : ending.instance().get();
+        if (before != null && ending != null) {
+            layout.instance().accept(text, new Renewed(before, ending.renewedAtMillis()));
         }
-        return applications;
     }
 
-    private static int size(Listing listing) {
-        return listing.applications.stream()
-                .flatMap(List::stream)
-                .mapToInt(Block::size)
-                .sum();
-    }
-
-    private static Listing listing(Query query, RegistryView view) {
-        if (query instanceof Query.VirtualAddress address) {
-            List<List<Block>> found = view.matching(shown -> Vips.contains(
-                    address.secure()
-                            ? shown.encoded().secureVips()
-                            : shown.encoded().vips(),
-                    address.vip()));
-            StatusCounts counts = found.stream()
-                    .flatMap(List::stream)
-                    .map(Block::counts)
-                    .reduce(StatusCounts.ZERO, (sum, next) -> sum.replaced(StatusCounts.ZERO, next));
-            return new Listing(VIP_VERSION, counts, found);
+    /** Writes a segment that {@link #fits}. */
+    void add(AnswerSegment segment) throws IOException {
+        if (gzip == null) {
+            out.add(segment.bytes());
+        } else {
+            gzip.add(Objects.requireNonNull(segment.deflated()));
         }
-        return query instanceof Query.Delta
-                ? new Listing(
-                        Long.toString(view.version()),
-                        view.applications().counts(),
-                        view.recent().blocks().values())
-                : new Listing(
-                        FULL_VERSION,
-                        view.applications().counts(),
-                        view.applications().all().stream()
-                                .map(ApplicationView::blocks)
-                                .toList());
+        ending = segment.ending();
     }
 
-    private Content content(
-            ListLayout layout, Collection<List<Block>> applications, Rendering rendering, boolean keepsBlocks) {
-        Function<Block, byte[]> render =
-                block -> layout.instances().apply(new MappedList<>(block.instances(), instances::decode));
-        Cache<Block, byte[]> cache =
-                rendering.format() == Rendering.Format.JSON ? compactJson : rendering.compact() ? compactXml : xml;
-        Content plain = out -> layout.write(
-                out, applications, Block::application, keepsBlocks ? block -> cache.get(block, render) : render);
-        return rendering.gzip() ? plain.gzipped() : plain;
+    void end() throws IOException {
+        addText(layout.end(ending != null));
+        if (gzip != null) {
+            gzip.end();
+        }
+    }
+
+    private void addText(byte[] text) throws IOException {
+        if (gzip == null) {
+            out.add(text);
+        } else {
+            gzip.add(Deflated.stored(text));
+        }
     }
 }

@@ -12,6 +12,7 @@ import io.rollcall.server.platform.measurement.TimeHistogram;
 import io.rollcall.server.platform.memory.Grant;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.OutsideHeap;
+import io.rollcall.server.platform.memory.PinnedList;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.registry.compose.ComposedViews;
 import io.rollcall.server.registry.format.Answer;
@@ -19,155 +20,273 @@ import io.rollcall.server.registry.format.DataCenterCorrection;
 import io.rollcall.server.registry.format.EurekaXml;
 import io.rollcall.server.registry.format.GzipRecompressor;
 import io.rollcall.server.registry.format.InstanceJson;
+import io.rollcall.server.registry.format.InstanceJson.Renewed;
 import io.rollcall.server.registry.format.JsonBytes;
+import io.rollcall.server.registry.format.ListLayout;
+import io.rollcall.server.registry.format.Pieces;
 import io.rollcall.server.registry.format.Rendering;
 import io.rollcall.server.registry.view.ApplicationIndex;
+import io.rollcall.server.registry.view.Block;
 import io.rollcall.server.registry.view.ListVersion;
 import io.rollcall.server.registry.view.RegistryView;
 import io.rollcall.server.registry.view.ViewPublisher;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.lang.ref.WeakReference;
+import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Renders lists and instances in Eureka's formats. An answer is rendered once for each view, query and format, and cached
- * until its version is replaced, so it is never stale. An answer for which the heap budget has no room is rendered while it
- * is sent. Thread-safe.
+ * Renders lists and instances in Eureka's formats. An answer is cached for each query and format. After a change, the next
+ * read renders only the changed {@link AnswerSegment}s again, so an answer shows each write that preceded its request. An answer
+ * for which the heap budget has no room is rendered while it is sent. Thread-safe.
  */
 public final class EurekaLists {
+
+    /** The time of arrival of a read that has not waited. */
+    public static final long NOW = Long.MAX_VALUE;
+
+    /** Plain JSON is hardly more than a copy of the statements, so a list with more instances is not cached. */
+    private static final int MOST_KEPT_PLAIN = 1_000;
+
+    private static final Key FULL = new Key(Query.ALL, new Rendering(Rendering.Format.JSON, false, true));
+    private static final Rendering PLAIN_JSON = new Rendering(Rendering.Format.JSON, false, false);
+
     private final ViewPublisher publisher;
     private final ComposedViews views;
     private final InstanceJson instances;
-    private final AnswerRenderer renderer;
+    private final ViewPins pins;
+    private final VipIndex vips;
     private final Cache<Key, Rendered> answers;
-    private final AnswerCollector collector;
     private final HeapBudget budget;
     private final long cacheBytes;
-    private final AtomicLong usedBytes = new AtomicLong();
     private final OutsideHeap outsideHeap = new OutsideHeap();
     private final Map<Rendering.Format, TimeHistogram> renderTimes = new EnumMap<>(Rendering.Format.class);
 
-    private static final Key FULL = new Key(Query.ALL, new Rendering(Rendering.Format.JSON, false, true));
+    /** The cache's limit and size in bytes at the last {@link #trim}. */
+    private volatile long maxBytes;
+
+    private volatile long usedBytes;
 
     private record Key(Query query, Rendering rendering) {}
 
     /**
      * The version is weak, because a rarely requested answer would otherwise keep a whole old view in memory.
      *
+     * @param begunNanos the answer has all changes before this time
      * @param answer null if it must be streamed
+     * @param rows empty without an answer
      */
-    private record Rendered(WeakReference<ListVersion> version, Answer.@Nullable Whole answer, boolean recompressed) {
+    private record Rendered(
+            WeakReference<ListVersion> version,
+            long begunNanos,
+            Answer.@Nullable InMemory answer,
+            List<RenderedRow> rows,
+            boolean recompressed) {
+
         boolean isOf(ListVersion current) {
             return version.refersTo(current);
         }
+
+        long heapBytes() {
+            long bytes = answer instanceof Answer.Whole whole ? whole.length() : 0;
+            for (RenderedRow row : rows) {
+                bytes += Integer.BYTES + row.heapBytes();
+            }
+            return bytes;
+        }
     }
 
+    /** Caches nothing before the first {@link #trim}. */
     EurekaLists(
             ViewPublisher publisher,
             ComposedViews views,
             InstanceJson instances,
-            AnswerRenderer renderer,
+            ViewPins pins,
+            VipIndex vips,
             long cacheBytes) {
         this.publisher = publisher;
         this.views = views;
         this.instances = instances;
-        this.renderer = renderer;
+        this.pins = pins;
+        this.vips = vips;
         this.cacheBytes = cacheBytes;
         this.budget = publisher.budget();
-        this.collector = new AnswerCollector(budget);
         for (Rendering.Format format : Rendering.Format.values()) {
             renderTimes.put(format, new TimeHistogram());
         }
         // The cache's upkeep after some reads costs less than waking another thread for it.
         this.answers = Caffeine.newBuilder()
                 .executor(Runnable::run)
-                .maximumWeight(cacheBytes)
-                .weigher((Key key, Rendered rendered) -> weight(key.query, rendered.answer))
+                .maximumWeight(0)
+                .weigher((Key key, Rendered rendered) -> weight(key.query, rendered.heapBytes()))
                 .build();
-        budget.report(Share.CACHED_ANSWERS, usedBytes::get);
+        budget.report(Share.CACHED_ANSWERS, this::bytes);
     }
 
-    /** Fits the answers and the forms of blocks to the room that all other users of their share leave. */
-    void trim() {
-        long capacity = budget.room(Share.CACHED_ANSWERS) + usedBytes.get();
-        long blocks = renderer.trim(views::stored, capacity);
+    long bytes() {
+        return usedBytes;
+    }
+
+    /** Fits the answers to the bytes that all other users of their share leave. */
+    void trim(long room) {
         var eviction = answers.policy().eviction().orElseThrow();
-        eviction.setMaximum(Math.min(cacheBytes, Math.max(0, capacity - blocks)));
-        usedBytes.set(blocks + eviction.weightedSize().orElseThrow());
+        maxBytes = Math.min(cacheBytes, Math.max(0, room));
+        eviction.setMaximum(maxBytes);
+        usedBytes = eviction.weightedSize().orElseThrow();
     }
 
     /** Approximate memory of a cached answer. It includes the query, because clients choose its length. */
-    static int weight(Query query, @Nullable Answer answer) {
+    static int weight(Query query, long answerBytes) {
         int name = query instanceof Query.VirtualAddress address
                 ? 2 * address.vip().length()
                 : 0;
-        return 300
-                + name
-                + (query.namespace().isPublic() ? 0 : 2 * Namespace.MAX_LENGTH)
-                + (answer instanceof Answer.Whole whole ? whole.length() : 0);
+        return (int) Math.min(
+                Integer.MAX_VALUE,
+                300L + name + (query.namespace().isPublic() ? 0 : 2 * Namespace.MAX_LENGTH) + answerBytes);
     }
 
-    /** Returns the answer to a query, or null if the application does not exist. */
+    /** Returns the current answer to a query, or null if the application does not exist. */
     public @Nullable Answer read(Query query, Rendering rendering) {
-        Answer ready = ready(query, rendering);
-        if (ready != null) {
-            return ready;
+        return read(query, rendering, NOW);
+    }
+
+    /**
+     * The same for a read that has waited. It takes any answer that was begun after its arrival, so that waiting readers
+     * share one rendering, however often the registry changes.
+     *
+     * @param arrivedNanos by the clock of the {@link ViewPublisher}
+     */
+    public @Nullable Answer read(Query query, Rendering rendering, long arrivedNanos) {
+        Key key = new Key(query, rendering);
+        Rendered made = answers.getIfPresent(key);
+        if (made == null || !serves(made, query, arrivedNanos)) {
+            // One thread renders, and the others wait for its result.
+            made = answers.asMap()
+                    .compute(
+                            key,
+                            (unused, other) ->
+                                    other != null && serves(other, query, arrivedNanos) ? other : render(key, other));
         }
-        // One thread renders, and the others wait for its result.
-        Rendered made = answers.asMap().compute(new Key(query, rendering), (unused, other) -> {
-            RegistryView view = view(query);
-            ListVersion now = version(query, view);
-            if (now == null || (other != null && other.isOf(now))) {
-                return now == null ? null : other;
-            }
-            return render(renderer.plan(plain(query), rendering, view), rendering, now);
-        });
         if (made != null && made.answer != null) {
             return made.answer;
         }
-        return version(query, view(query)) == null ? null : out -> stream(query, rendering, out);
+        return version(query, view(query)) == null ? null : out -> stream(key, out);
     }
 
+    private boolean serves(Rendered known, Query query, long arrivedNanos) {
+        if (known.begunNanos > arrivedNanos) {
+            return true;
+        }
+        ListVersion current = version(query, view(query));
+        return current != null && known.isOf(current);
+    }
+
+    /** Returns null if the application does not exist. */
+    private @Nullable Rendered render(Key key, @Nullable Rendered earlier) {
+        long begin = publisher.nanos();
+        RegistryView view = view(key.query);
+        ListVersion current = version(key.query, view);
+        if (current == null) {
+            return null;
+        }
+        WeakReference<ListVersion> version = new WeakReference<>(current);
+        List<RenderedRow> known = earlier == null ? List.of() : earlier.rows;
+        try (Grant grant = new Grant(budget)) {
+            if (key.rendering.equals(PLAIN_JSON) && listedInstances(key.query, view) > MOST_KEPT_PLAIN) {
+                return new Rendered(version, begin, null, List.of(), false);
+            }
+            // A slow client keeps the answer in memory after the cache has dropped it.
+            long limit = Math.min(Math.min(maxBytes, budget.capacity(Share.READS)), budget.heapBytes() / 16);
+            AnswerCollector collector = new AnswerCollector(grant, limit);
+            AnswerContent content = content(key.query, view);
+            AnswerRenderer renderer =
+                    new AnswerRenderer(instances, layout(key, content), key.rendering.gzip(), collector);
+            List<RenderedRow> rows = new ArrayList<>(content.rows().size());
+            for (AnswerContent.Row row : content.rows()) {
+                RenderedRow before = known.isEmpty() ? RenderedRow.EMPTY : known.get(rows.size());
+                rows.add(before.addTo(renderer, row, collector));
+            }
+            renderer.end();
+            return new Rendered(version, begin, collector.answer(), rows, false);
+        } catch (AnswerCollector.MustStreamException noRoom) {
+            // If other reads have taken the room, the next read tries again.
+            return noRoom.isTooLarge
+                    ? new Rendered(version, begin, null, List.of(), false)
+                    : new Rendered(new WeakReference<>(null), Long.MIN_VALUE, null, known, false);
+        } catch (IOException impossible) {
+            throw new UncheckedIOException("writing to memory failed", impossible);
+        } finally {
+            Objects.requireNonNull(renderTimes.get(key.rendering.format())).add(publisher.nanos() - begin);
+        }
+    }
+
+    /** The size of a list or a delta; 0 for other answers. */
+    private static int listedInstances(Query query, RegistryView view) {
+        if (plain(query) instanceof Query.Delta) {
+            return view.recent().shown().counts().total()
+                    + view.recent().gone().counts().total();
+        }
+        return query instanceof Query.OneApplication || query instanceof Query.VirtualAddress
+                ? 0
+                : view.applications().counts().total();
+    }
+
+    private AnswerContent content(Query query, RegistryView view) {
+        ApplicationIndex applications = view.applications();
+        if (query instanceof Query.OneApplication one) {
+            return AnswerContent.of(Objects.requireNonNull(applications.get(one.name())));
+        }
+        if (query instanceof Query.VirtualAddress address) {
+            return AnswerContent.of(address, applications, vips.candidates(applications, address));
+        }
+        return plain(query) instanceof Query.Delta ? AnswerContent.delta(view) : AnswerContent.all(applications);
+    }
+
+    private ListLayout<Renewed> layout(Key key, AnswerContent content) {
+        return AnswerRenderer.layout(key.query, key.rendering, content, instances);
+    }
+
+    /** All that a streamed answer keeps of the view. */
+    private record Pinned(ListLayout<Renewed> layout, PinnedList<Block> blocks, BitSet firsts) {}
+
     /** Takes the view only now, so that an answer keeps none while it waits for a thread. */
-    private void stream(Query query, Rendering rendering, OutputStream out) throws IOException {
-        AnswerRenderer.Plan plan = currentPlan(query, rendering);
-        plan.blocks().whilePinned(() -> plan.content().writeTo(out::write));
+    private void stream(Key key, OutputStream out) throws IOException {
+        Pinned pinned = pinCurrent(key);
+        BlockRun run = new BlockRun(pinned.blocks, pinned.firsts);
+        pinned.blocks.whilePinned(() -> {
+            AnswerRenderer renderer = new AnswerRenderer(instances, pinned.layout, key.rendering.gzip(), out::write);
+            for (int from = 0, to; from < run.blocks().size(); from = to) {
+                to = run.endOfSegment(from);
+                renderer.add(renderer.render(run, from, to, null));
+            }
+            renderer.end();
+        });
     }
 
     /** In its own method, so that the stack of a waiting thread has no reference to the view. */
-    private AnswerRenderer.Plan currentPlan(Query query, Rendering rendering) {
-        RegistryView view = view(query);
-        if (version(query, view) == null) {
+    private Pinned pinCurrent(Key key) {
+        RegistryView view = view(key.query);
+        if (version(key.query, view) == null) {
             throw new ProblemException(ProblemCode.NO_SUCH_APPLICATION, "its last instance has just left");
         }
-        return renderer.plan(plain(query), rendering, view);
+        AnswerContent content = content(key.query, view);
+        BlockRun run = BlockRun.of(content.applications());
+        return new Pinned(layout(key, content), pins.ofBlocks(run.blocks()), run.firsts());
     }
 
-    /** Returns null if other answers that are being rendered leave no room for this one. */
-    private @Nullable Rendered render(AnswerRenderer.Plan plan, Rendering rendering, ListVersion version) {
-        long begin = publisher.nanos();
-        try {
-            Answer.Whole whole = plan.isWorthKeeping() ? collector.collect(plan.content()) : null;
-            return new Rendered(new WeakReference<>(version), whole, false);
-        } catch (AnswerCollector.MustStreamException noRoom) {
-            return noRoom.isTooLarge ? new Rendered(new WeakReference<>(version), null, false) : null;
-        } finally {
-            Objects.requireNonNull(renderTimes.get(rendering.format())).add(publisher.nanos() - begin);
-        }
-    }
-
-    /** The same, but never renders: returns null if the cache has no current answer. */
-    public @Nullable Answer ready(Query query, Rendering rendering) {
-        ListVersion version = version(query, view(query));
+    /** Like {@link #read}, but never renders: returns null if the cache has no current answer. */
+    public Answer.@Nullable InMemory ready(Query query, Rendering rendering) {
         Rendered kept = answers.getIfPresent(new Key(query, rendering));
-        return kept != null && version != null && kept.isOf(version) ? kept.answer : null;
+        return kept != null && serves(kept, query, NOW) ? kept.answer : null;
     }
 
     /** A query without its regions. */
@@ -201,19 +320,20 @@ public final class EurekaLists {
      */
     void recompress(BooleanSupplier goOn) {
         Rendered cached = answers.getIfPresent(FULL);
-        Answer.Whole whole = cached == null ? null : cached.answer;
-        if (cached == null
-                || cached.recompressed
-                || !cached.isOf(applications())
-                || whole == null
-                || whole.length() > Math.min(cacheBytes / 8, budget.capacity(Share.CACHED_ANSWERS) / 2)) {
+        if (cached == null || cached.recompressed || cached.answer == null || !cached.isOf(applications())) {
             return;
         }
-        byte[] original = whole.bytes().array();
+        if (cached.heapBytes() > Math.min(cacheBytes / 8, maxBytes / 2)) {
+            return;
+        }
+        byte[] original = cached.answer instanceof Answer.InPieces large
+                ? Pieces.join(large.pieces())
+                : ((Answer.Whole) cached.answer).bytes().array();
         byte[] smaller = GzipRecompressor.recompress(original, goOn);
         if (smaller != null || goOn.getAsBoolean()) {
             Answer.Whole kept = new Answer.Whole(outsideHeap.hold(smaller == null ? original : smaller));
-            answers.asMap().replace(FULL, cached, new Rendered(cached.version, kept, true));
+            answers.asMap()
+                    .replace(FULL, cached, new Rendered(cached.version, cached.begunNanos, kept, cached.rows, true));
         }
     }
 
@@ -235,7 +355,7 @@ public final class EurekaLists {
     /** Renders the answer for one instance, with its latest renewal. */
     public byte[] instance(LiveInstance known, Rendering.Format format) {
         return format == Rendering.Format.XML
-                ? EurekaXml.instance(instances.decode(outgoing(known)))
+                ? EurekaXml.instance(instances.renewed(outgoing(known)).decoded())
                 : new JsonBytes(1_500)
                         .add("{\"instance\":")
                         .add(entity(known))
@@ -251,7 +371,7 @@ public final class EurekaLists {
     /** The same for an instance of a view, which needs no correction. */
     public byte[] shownEntity(LiveInstance shown) {
         JsonBytes json = new JsonBytes(1_500);
-        instances.write(json, shown);
+        instances.write(json, instances.renewed(shown));
         return json.toArray();
     }
 

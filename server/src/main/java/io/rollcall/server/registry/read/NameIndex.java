@@ -135,8 +135,11 @@ public final class NameIndex<V> {
      *     changes
      */
     public NameIndex<V> updated(CallerList list, Grant grant, Function<String, @Nullable Names<V>> read) {
+        return updated(list.index(), grant, read);
+    }
+
+    NameIndex<V> updated(ApplicationIndex applications, Grant grant, Function<String, @Nullable Names<V>> read) {
         NameIndex<V> next = new NameIndex<>(new ArrayList<>(rows), new ArrayList<>(buckets), bytes);
-        ApplicationIndex applications = list.index();
         Map<Integer, BucketChange> changes = new HashMap<>();
         for (int number = 0; number < ApplicationIndex.ROWS; number++) {
             Row<V> before = rows.get(number);

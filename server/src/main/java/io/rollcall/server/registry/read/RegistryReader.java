@@ -51,8 +51,9 @@ public final class RegistryReader {
         this.pins = new ViewPins(publisher, views);
         this.own = new OwnInstances(publisher, pins);
         InstanceJson instances = new InstanceJson(renewedAtMillis, views::hasEurekaPeers);
-        this.eureka = new EurekaLists(
-                publisher, views, instances, new AnswerRenderer(instances, pins, blockForms), cacheBytes);
+        VipIndex vips = new VipIndex(newCache((namespace, index) -> index.bytes()));
+        this.eureka = new EurekaLists(publisher, views, instances, pins, vips, cacheBytes);
+        budget.report(Share.CACHED_ANSWERS, blockForms::bytes);
         trim();
     }
 
@@ -60,7 +61,9 @@ public final class RegistryReader {
     public void trim() {
         pins.all().count();
         derivedCaches.forEach(DerivedCache::trim);
-        eureka.trim();
+        long room = budget.room(Share.CACHED_ANSWERS) + blockForms.bytes() + eureka.bytes();
+        blockForms.trim(views::stored, room / 2);
+        eureka.trim(room - blockForms.bytes());
     }
 
     /** What callers of a namespace get now. It includes every change that has returned. */

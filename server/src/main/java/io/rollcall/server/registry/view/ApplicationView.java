@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -221,7 +222,10 @@ public final class ApplicationView implements ListVersion {
     public List<String> otherVips() {
         List<String> found = otherVips;
         if (found == null) {
-            found = otherVips(instances());
+            found = blocks.stream()
+                    .flatMap(block -> block.otherVips(this).stream())
+                    .distinct()
+                    .toList();
             otherVips = found;
         }
         return found;
@@ -238,7 +242,8 @@ public final class ApplicationView implements ListVersion {
     }
 
     private void addIfOther(@Nullable String vips, Set<String> found) {
-        if (vips != null && !vips.equalsIgnoreCase(shownName)) {
+        if (vips != null
+                && (vips.contains(",") || !vips.toUpperCase(Locale.ROOT).equals(shownName))) {
             found.add(vips);
         }
     }

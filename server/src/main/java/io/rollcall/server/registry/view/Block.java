@@ -1,13 +1,8 @@
 package io.rollcall.server.registry.view;
 
 import io.rollcall.client.model.StatusCounts;
-import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.server.registry.format.Deflated;
-import io.rollcall.server.registry.format.InstanceJson;
-import io.rollcall.server.registry.format.JsonBytes;
-import java.lang.ref.WeakReference;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -17,32 +12,27 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Up to {@value #CAPACITY} instances of one application, sorted by id. A block is the unit of compression: a change
- * among ten thousand instances compresses only one block again. Immutable; compressed and parsed forms are created on first use,
- * and kept as far as {@link BlockCache} allows.
+ * Up to {@value #CAPACITY} instances of one application, sorted by id. A change among ten thousand instances replaces only
+ * one block. Immutable; the parsed form is created on first use, and kept as far as {@link BlockCache} allows.
  */
 public final class Block {
     /** Maximum number of instances. Compressing 64 takes about a millisecond. */
     public static final int CAPACITY = 64;
 
     /** Maximum size of the statements, unless there is only one. A block is rendered in memory. */
-    static final int MAX_BYTES = 256 << 10;
+    public static final int MAX_BYTES = 256 << 10;
 
     /** The fields that the registry adds to a statement. */
     private static final int ADDED_BYTES = 400;
-
-    /** The JSON after the last instance of an application. */
-    public static final byte[] APPLICATION_TAIL = EurekaJson.utf8("]}");
 
     private final LiveInstance[] sorted;
     private final StatusCounts counts;
     /** The size of all statements. */
     private final long bytes;
-    /** The compressed form for the start of an answer. */
-    private volatile @Nullable Deflated first;
 
-    /** The compressed form of the last answer in which another block preceded this one. */
-    private volatile @Nullable Following following;
+    private final Object identity;
+
+    private volatile @Nullable List<String> otherVips;
 
     private volatile @Nullable Parsed parsed;
 
@@ -53,15 +43,12 @@ public final class Block {
 
     private record Parsed(List<Endpoint> endpoints, long bytes) {}
 
-    /** The compressed form after a block that ends with {@code last}, whose text is the dictionary. */
-    private record Following(WeakReference<LiveInstance> last, boolean begins, Deflated piece) {
-        /** Instances are immutable, so a change has a new identity. */
-        boolean fits(LiveInstance before, boolean nowBegins) {
-            return last.refersTo(before) && begins == nowBegins;
-        }
+    private Block(LiveInstance[] sorted, StatusCounts counts, long bytes) {
+        this(sorted, counts, bytes, new Object());
     }
 
-    private Block(LiveInstance[] sorted, StatusCounts counts, long bytes) {
+    private Block(LiveInstance[] sorted, StatusCounts counts, long bytes, Object identity) {
+        this.identity = identity;
         this.bytes = bytes;
         this.sorted = sorted;
         this.counts = counts;
@@ -81,6 +68,21 @@ public final class Block {
     /** The approximate size of this block in full JSON. */
     public long jsonBytes() {
         return bytes + (long) ADDED_BYTES * sorted.length;
+    }
+
+    /** Identifies this block, without keeping it in memory. */
+    public Object identity() {
+        return identity;
+    }
+
+    /** This block's part of {@link ApplicationView#otherVips()}. */
+    List<String> otherVips(ApplicationView application) {
+        List<String> found = otherVips;
+        if (found == null) {
+            found = application.otherVips(instances());
+            otherVips = found;
+        }
+        return found;
     }
 
     public StatusCounts counts() {
@@ -195,6 +197,15 @@ public final class Block {
         return kept.length == 0 ? null : new Block(kept).replacing(this);
     }
 
+    /**
+     * Like {@link #only}, but the result has this block's {@link #identity}. Compare it only with selections by the same
+     * condition.
+     */
+    public @Nullable Block selection(Predicate<LiveInstance> wanted) {
+        Block kept = only(wanted);
+        return kept == null || kept.size() == size() ? kept : new Block(kept.sorted, kept.counts, kept.bytes, identity);
+    }
+
     /** Whether this block and a neighbour should merge. The result is at most half full, so it does not soon split. */
     boolean joins(Block neighbour) {
         return size() + neighbour.size() <= CAPACITY / 2 && bytes + neighbour.bytes <= MAX_BYTES / 2;
@@ -204,33 +215,6 @@ public final class Block {
         LiveInstance[] both = Arrays.copyOf(sorted, size() + next.size());
         System.arraycopy(next.sorted, 0, both, size(), next.size());
         return new Block(both, counts.replaced(StatusCounts.ZERO, next.counts), bytes + next.bytes);
-    }
-
-    /**
-     * Returns the compressed JSON of this block's instances, including the text that joins it to the preceding block.
-     * The last instance of that block serves as the dictionary.
-     *
-     * @param before the preceding block in the same answer, or null for the first
-     * @param begins whether this block is the first of its application
-     */
-    public Deflated deflated(@Nullable Block before, boolean begins, InstanceJson instances, BlockCache kept) {
-        if (before == null) {
-            Deflated made = first;
-            if (made == null) {
-                made = deflated(new JsonBytes((int) jsonBytes()), begins, instances);
-                first = kept.admit(made.bytes().length) ? made : null;
-            }
-            return made;
-        }
-        LiveInstance last = before.sorted[before.sorted.length - 1];
-        Following made = following;
-        if (made == null || !made.fits(last, begins)) {
-            JsonBytes json = new JsonBytes((int) jsonBytes() + bytes(last) + ADDED_BYTES);
-            instances.writeUnchanging(json, last);
-            made = new Following(new WeakReference<>(last), begins, deflated(json, begins, instances));
-            following = kept.admit(made.piece.bytes().length) ? made : null;
-        }
-        return made.piece;
     }
 
     public List<Endpoint> endpoints(BlockCache kept) {
@@ -285,45 +269,18 @@ public final class Block {
         return this;
     }
 
-    /** The heap of the forms that this block keeps. */
+    /** The heap of the parsed form, if this block keeps it. */
     long cachedBytes() {
         Parsed endpoints = parsed;
-        Deflated atStart = first;
-        Following after = following;
-        return (endpoints == null ? 0L : BlockCache.OVERHEAD_BYTES + endpoints.bytes)
-                + (atStart == null ? 0L : BlockCache.OVERHEAD_BYTES + atStart.bytes().length)
-                + (after == null ? 0L : BlockCache.OVERHEAD_BYTES + after.piece.bytes().length);
+        return endpoints == null ? 0 : BlockCache.OVERHEAD_BYTES + endpoints.bytes;
     }
 
-    /** The heap of this block and its forms. */
+    /** The heap of this block and its parsed form. */
     public long bytesWithoutInstances() {
         return BlockCache.OVERHEAD_BYTES + 4L * sorted.length + cachedBytes();
     }
 
     void discardCached() {
         parsed = null;
-        first = null;
-        following = null;
-    }
-
-    /** Compresses this block with the current contents of {@code json} as the dictionary. */
-    private Deflated deflated(JsonBytes json, boolean begins, InstanceJson instances) {
-        int from = json.length();
-        write(json, from == 0, begins, instances);
-        return Deflated.of(json.array(), from, json.length());
-    }
-
-    public void write(JsonBytes json, boolean isFirst, boolean begins, InstanceJson instances) {
-        if (begins && !isFirst) {
-            json.add(APPLICATION_TAIL).add(',');
-        }
-        if (begins) {
-            json.add(EurekaJson.applicationHead(application()));
-        }
-        String comma = begins ? "" : ",";
-        for (LiveInstance shown : sorted) {
-            instances.write(json.add(comma), shown);
-            comma = ",";
-        }
     }
 }

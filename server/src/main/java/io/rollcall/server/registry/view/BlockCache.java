@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
- * Limits the compressed and parsed forms that {@link Block}s keep. A block does not notice when it leaves the view, so the total
+ * Limits the parsed forms that {@link Block}s keep. A block does not notice when it leaves the view, so the total
  * also contains replaced blocks until {@link #trim} counts again. Thread-safe.
  */
 public final class BlockCache {
@@ -46,7 +46,7 @@ public final class BlockCache {
     public synchronized void trim(Supplier<Collection<RegistryView>> views, long newMaxBytes) {
         maxBytes = newMaxBytes;
         long before = bytes.get();
-        if (++trims % COUNT_INTERVAL != 0 && before <= newMaxBytes / 4 * 3) {
+        if (before == 0 || (++trims % COUNT_INTERVAL != 0 && before <= newMaxBytes / 4 * 3)) {
             return;
         }
         Collection<RegistryView> all = views.get();

@@ -39,21 +39,21 @@ public record RecentChanges(ApplicationIndex gone, ApplicationIndex shown) {
     }
 
     /**
-     * Returns the changed instances by application, removed ones first. The npm client applies a delta in order and
+     * Returns the changed instances of one row by application, removed ones first. The npm client applies a delta in order and
      * identifies instances by host and port. If a new instance took over the address of an old one, a later removal
      * would delete the new one.
      *
      * <p>The keys include the namespace, so the two sides of a switch are separate applications in the delta. After the
      * removal of its last instance, Netflix's client adopts the delta's application as a whole, also removed instances.
      */
-    public Map<String, List<Block>> blocks() {
+    public List<List<Block>> inRow(int row) {
         Map<String, List<Block>> blocks = new LinkedHashMap<>();
         for (ApplicationIndex index : List.of(gone, shown)) {
-            for (ApplicationView application : index.all()) {
+            for (ApplicationView application : index.inRow(row)) {
                 blocks.computeIfAbsent(application.name(), unseen -> new ArrayList<>())
                         .addAll(application.blocks());
             }
         }
-        return blocks;
+        return List.copyOf(blocks.values());
     }
 }

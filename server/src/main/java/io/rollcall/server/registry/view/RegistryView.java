@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,14 +120,5 @@ public record RegistryView(long version, ApplicationIndex applications, RecentCh
             }
         }
         return null;
-    }
-
-    public List<List<Block>> matching(Predicate<LiveInstance> wanted) {
-        return applications.all().stream()
-                .map(application -> application.blocks().stream()
-                        .flatMap(block -> Stream.ofNullable(block.only(wanted)))
-                        .toList())
-                .filter(blocks -> !blocks.isEmpty())
-                .toList();
     }
 }

@@ -26,7 +26,7 @@ class RecordedXmlTest {
     @ParameterizedTest
     @ValueSource(strings = {"apps-xml-200", "delta-xml-200", "vips-xml-200"})
     void a_recorded_list_of_applications_is_written_byte_for_byte(String name) {
-        ListLayout layout = EurekaXml.list(
+        var layout = EurekaXml.list(
                 element("versions__delta", RecordedTraffic.responseText(name)),
                 element("apps__hashcode", RecordedTraffic.responseText(name)),
                 false);

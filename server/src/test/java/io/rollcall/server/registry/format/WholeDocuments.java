@@ -1,6 +1,7 @@
 package io.rollcall.server.registry.format;
 
 import io.rollcall.client.model.Application;
+import io.rollcall.client.model.RegisteredInstance;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -10,19 +11,16 @@ import java.util.List;
 public final class WholeDocuments {
     private WholeDocuments() {}
 
-    /** Writes each instance as a part of its own. */
-    static byte[] of(ListLayout layout, List<Application> applications) {
-        List<byte[]> pieces = new ArrayList<>();
-        try {
-            layout.write(
-                    pieces::add,
-                    applications.stream().map(Application::instances).toList(),
-                    registered -> registered.key().app(),
-                    registered -> layout.instances().apply(List.of(registered)));
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
+    static byte[] of(ListLayout<RegisteredInstance> layout, List<Application> applications) {
+        JsonBytes text = new JsonBytes(0).add(layout.head());
+        for (int application = 0; application < applications.size(); application++) {
+            List<RegisteredInstance> instances = applications.get(application).instances();
+            layout.beginApplication(text, instances.get(0).key().app(), application == 0);
+            for (int i = 0; i < instances.size(); i++) {
+                layout.instance().accept(i == 0 ? text : text.add(layout.separator()), instances.get(i));
+            }
         }
-        return Pieces.join(pieces);
+        return text.add(layout.end(!applications.isEmpty())).toArray();
     }
 
     public static byte[] gzip(List<Deflated> parts) {

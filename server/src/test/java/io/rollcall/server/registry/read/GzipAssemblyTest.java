@@ -13,12 +13,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.registry.format.Answer;
 import io.rollcall.server.registry.format.Deflated;
 import io.rollcall.server.registry.format.Rendering;
 import io.rollcall.server.registry.format.WholeDocuments;
 import io.rollcall.server.registry.health.OddServer;
+import io.rollcall.server.registry.view.ApplicationIndex;
 import io.rollcall.server.registry.view.ViewFixtures;
 import io.rollcall.server.registry.view.ViewPublisher;
 import io.rollcall.testkit.Gzip;
@@ -32,8 +34,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks with several other gzip implementations that separately compressed parts form one valid member. */
 class GzipAssemblyTest {
@@ -81,35 +86,50 @@ class GzipAssemblyTest {
     }
 
     /** A cached part must still fit after any change of its neighbours and any number of renewals. */
-    @Test
-    void compressed_answers_stay_valid_while_instances_change_and_renew() {
+    @ParameterizedTest(name = "{0}, {1} applications")
+    @CsvSource({"JSON,2", "XML,2", "JSON,300", "XML,300"})
+    void compressed_answers_stay_valid_while_instances_change_and_renew(Rendering.Format format, int applications) {
+        Rendering gzip = new Rendering(format, false, true);
+        // These names fall into a few rows of the index, so that applications share segments.
+        List<String> names = IntStream.iterate(0, i -> i + 1)
+                .mapToObj(i -> "APP" + i)
+                .filter(name -> ApplicationIndex.row(name) < 3)
+                .limit(applications)
+                .toList();
         RandomGenerator random = seeded(Repetitions.firstSeed());
         ViewPublisher publisher = ViewFixtures.publisher();
         // Every instance has a new renewal time each time it is written.
         RegistryReader reader = reader(publisher, lease -> random.nextLong(1L << 40), 64 << 20);
-        for (int step = 0; step < Repetitions.of(500); step++) {
+        for (int step = 0; step < Repetitions.of(300); step++) {
             LiveInstance shown = shown(
-                    "APP" + random.nextInt(2),
-                    "i" + random.nextInt(400),
+                    names.get(random.nextInt(applications)),
+                    "i" + random.nextInt(800 / applications),
                     random.nextBoolean() ? InstanceStatus.UP : InstanceStatus.DOWN,
                     ActionType.MODIFIED,
                     step);
             publisher.changed(random.nextInt(4) == 0 ? shown.deleted(step) : shown);
             List<Query> queries = List.of(
-                    Query.ALL, Query.DELTA, new Query.OneApplication(shown.key().app()));
-            queries.forEach(each -> reader.eureka().read(each, GZIP));
-            // Each step compresses all three, but comparing takes much longer.
+                    Query.ALL,
+                    Query.DELTA,
+                    new Query.OneApplication(shown.key().app()),
+                    new Query.VirtualAddress(Namespace.PUBLIC, names.get(0), false));
+            queries.forEach(each -> reader.eureka().read(each, gzip));
+            // Each step compresses all four, but comparing takes much longer.
             Query query = queries.get(step % queries.size());
-            if (reader.eureka().read(query, GZIP) != null) {
-                assertThat(unrenewed(reader, query, GZIP))
+            if (reader.eureka().read(query, gzip) != null) {
+                assertThat(unrenewed(reader, query, gzip))
                         .as("step %d, %s", step, query)
-                        .isEqualTo(unrenewed(reader, query, PLAIN));
+                        .isEqualTo(unrenewed(uncached(publisher), query, new Rendering(format, false, false)));
             }
         }
     }
 
+    private static RegistryReader uncached(ViewPublisher publisher) {
+        return reader(publisher, lease -> 7, 0);
+    }
+
     private static String unrenewed(RegistryReader reader, Query query, Rendering rendering) {
-        return new String(plain(reader, query, rendering), UTF_8).replaceAll("\"lastRenewalTimestamp\":\\d+", "");
+        return new String(plain(reader, query, rendering), UTF_8).replaceAll("lastRenewalTimestamp(\":|>)\\d+", "");
     }
 
     /** The output buffer grows when it is full. A part that exactly fills it must not lose its end. */

@@ -6,36 +6,41 @@ import static io.rollcall.server.registry.view.ViewFixtures.inParallel;
 import static io.rollcall.server.registry.view.ViewFixtures.plain;
 import static io.rollcall.server.registry.view.ViewFixtures.shown;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.registry.format.Answer;
-import io.rollcall.server.registry.format.Deflated;
-import io.rollcall.server.registry.format.InstanceJson;
 import io.rollcall.server.registry.format.Rendering;
-import io.rollcall.server.registry.view.ApplicationView;
 import io.rollcall.server.registry.view.Block;
-import io.rollcall.server.registry.view.BlockCache;
 import io.rollcall.server.registry.view.ViewFixtures;
 import io.rollcall.server.registry.view.ViewPublisher;
 import io.rollcall.testkit.Eventually;
 import java.lang.ref.WeakReference;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Measures the work of reads: rendering an instance reads its renewal time exactly once. */
+/** Measures the work of reads: rendering an instance reads its renewal time once. */
 class RenderedOnceTest {
     private static final Rendering XML = new Rendering(Rendering.Format.XML, false, false);
+    private static final Rendering GZIP_XML = new Rendering(Rendering.Format.XML, false, true);
     private static final Rendering COMPACT = new Rendering(Rendering.Format.JSON, true, true);
 
     private final AtomicInteger written = new AtomicInteger();
-    private final ViewPublisher publisher = ViewFixtures.publisher();
+    private long now;
+    private final ViewPublisher publisher =
+            new ViewPublisher(() -> now, Duration.ofMinutes(3), new HeapBudget(1L << 30));
     private final RegistryReader reader = ViewFixtures.reader(
             publisher,
             lease -> {
@@ -77,69 +82,95 @@ class RenderedOnceTest {
         assertThat(written.get()).isEqualTo(instances);
     }
 
-    @Test
-    void a_change_among_thousands_compresses_one_block_again() {
-        fill(5_000);
-        reader.eureka().read(Query.ALL, GZIP);
-        assertThat(written.get()).isEqualTo(5_000);
-        Block block = publisher
-                .own(Namespace.PUBLIC)
-                .applications()
-                .all()
-                .get(0)
-                .blocks()
-                .get(2);
+    /** The number of instances that a read renders after a change. */
+    private int renderedAfter(LiveInstance changed, Query query, Rendering rendering) {
+        reader.eureka().read(query, rendering);
+        publisher.changed(changed);
+        written.set(0);
+        reader.eureka().read(query, rendering);
+        return written.get();
+    }
 
-        assertThat(compressedAfterAChangeOf(block.instances().get(3))).isEqualTo(1);
-        assertThat(written.get()).isEqualTo(block.size());
+    private static LiveInstance down(LiveInstance shown) {
+        return shown(shown.key().app(), shown.key().id(), InstanceStatus.DOWN, ActionType.MODIFIED, 5);
+    }
+
+    private List<Block> blocksOfApp0() {
+        return Objects.requireNonNull(
+                        publisher.own(Namespace.PUBLIC).applications().get("APP0"))
+                .blocks();
+    }
+
+    static Stream<Arguments> queriesInEachFormat() {
+        return Stream.of(
+                        Query.ALL,
+                        Query.DELTA,
+                        new Query.OneApplication("APP0"),
+                        new Query.VirtualAddress(Namespace.PUBLIC, "APP0", false))
+                .flatMap(query -> Stream.of(GZIP, COMPACT, XML, GZIP_XML).map(format -> arguments(query, format)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("queriesInEachFormat")
+    void a_change_among_thousands_renders_one_block_again(Query query, Rendering rendering) {
+        fill(2_000);
+        Block block = blocksOfApp0().get(2);
+
+        // The last instance keeps the renewal time that it has in the next block's dictionary.
+        assertThat(renderedAfter(down(block.instances().get(3)), query, rendering))
+                .isEqualTo(block.size() - 1);
     }
 
     @Test
     void the_next_block_is_compressed_again_only_if_its_dictionary_has_changed() {
-        fill(5_000);
-        reader.eureka().read(Query.ALL, GZIP);
-        List<ApplicationView> applications =
-                publisher.own(Namespace.PUBLIC).applications().all();
-        List<Block> blocks = applications.get(0).blocks();
+        fill(2_000);
+        List<Block> blocks = blocksOfApp0();
+        LiveInstance last = blocks.get(2).instances().get(blocks.get(2).size() - 1);
 
-        assertThat(compressedAfterAChangeOf(
-                        blocks.get(2).instances().get(blocks.get(2).size() - 1)))
-                .isEqualTo(2);
-        assertThat(written.get()).isEqualTo(blocks.get(2).size() + blocks.get(3).size());
-
-        Block last = blocks.get(blocks.size() - 1);
-        assertThat(compressedAfterAChangeOf(last.instances().get(last.size() - 1)))
-                .as("the first block of the next application has a dictionary too")
-                .isEqualTo(2);
+        assertThat(renderedAfter(down(last), Query.ALL, GZIP))
+                .isEqualTo(blocks.get(2).size() + blocks.get(3).size() - 1);
     }
 
-    private int compressedAfterAChangeOf(LiveInstance shown) {
-        List<Deflated> before = compressed();
-        written.set(0);
-        publisher.changed(shown(shown.key().app(), shown.key().id(), InstanceStatus.DOWN, ActionType.MODIFIED, 5));
-        reader.eureka().read(Query.ALL, GZIP);
-        List<Deflated> after = compressed();
-        // Records compare arrays by identity, so only an unchanged part is equal.
-        after.removeAll(before);
-        return after.size();
-    }
-
-    private List<Deflated> compressed() {
-        List<Deflated> pieces = new ArrayList<>();
-        InstanceJson nothingNew = new InstanceJson(
-                lease -> {
-                    throw new AssertionError("a block was not rendered with the answer");
-                },
-                () -> false);
-        Block before = null;
-        for (ApplicationView application :
-                publisher.own(Namespace.PUBLIC).applications().all()) {
-            for (Block block : application.blocks()) {
-                pieces.add(block.deflated(before, block == application.blocks().get(0), nothingNew, new BlockCache()));
-                before = block;
-            }
+    @Test
+    void a_change_among_tiny_applications_renders_only_some_neighbours() {
+        ViewFixtures.fill(publisher, 20_000, 20_000);
+        int rendered = 0;
+        for (int i = 0; i < 100; i++) {
+            LiveInstance shown = shown("APP" + i * 7, String.format("%05d", i * 7), InstanceStatus.UP);
+            rendered += renderedAfter(i % 2 == 0 ? down(shown) : shown.deleted(5), Query.ALL, GZIP);
         }
-        return pieces;
+
+        assertThat(rendered / 100).isLessThan(40);
+    }
+
+    @Test
+    void a_list_and_a_delta_do_not_evict_each_other() {
+        fill(2_000);
+        publisher.changed(shown("APP0", "00000", InstanceStatus.UP).deleted(5));
+        reader.eureka().read(Query.DELTA, GZIP);
+        reader.eureka().read(Query.ALL, GZIP);
+        publisher.changed(down(blocksOfApp0().get(2).instances().get(3)));
+        written.set(0);
+
+        reader.eureka().read(Query.DELTA, GZIP);
+        reader.eureka().read(Query.ALL, GZIP);
+
+        assertThat(written.get()).isEqualTo(2 * (blocksOfApp0().get(2).size() - 1));
+    }
+
+    @Test
+    void a_waiting_reader_takes_an_answer_that_was_begun_after_its_arrival() {
+        fill(10);
+        now = 20;
+        Answer first = reader.eureka().read(Query.ALL, PLAIN, 10);
+        publisher.changed(shown("APP0", "late", InstanceStatus.UP));
+        now = 30;
+
+        assertThat(reader.eureka().read(Query.ALL, PLAIN, 19)).isSameAs(first);
+        // This reader may have made the change itself.
+        Answer second = Objects.requireNonNull(reader.eureka().read(Query.ALL, PLAIN, 20));
+        assertThat(new String(ViewFixtures.bytes(second), StandardCharsets.UTF_8))
+                .contains("\"late\"");
     }
 
     @Test
@@ -202,9 +233,8 @@ class RenderedOnceTest {
 
     @Test
     void the_length_of_a_requested_name_counts_towards_the_cache_limit() {
-        Answer small = Answer.Whole.of(new byte[10]);
         Query longName = new Query.VirtualAddress(Namespace.PUBLIC, "x".repeat(8_000), false);
-        assertThat(EurekaLists.weight(longName, small)).isGreaterThan(16_000);
+        assertThat(EurekaLists.weight(longName, 10)).isGreaterThan(16_000);
     }
 
     @Test

@@ -33,14 +33,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Reads that wait while instances register again. Pins may take 1.2 MB here, and the registry has 4 MB. */
+/** Reads that wait while instances register again. Pins may take 1.2 MB here, the cache 1 MB, and the registry has 4 MB. */
 class ViewPinsTest {
     private static final int INSTANCES = 200;
     private static final int BYTES = 20_000;
 
     private final HeapBudget budget = new HeapBudget(40 << 20);
     private final ViewPublisher publisher = new ViewPublisher(() -> 0, Duration.ofMinutes(3), budget);
-    private final RegistryReader reader = ViewFixtures.reader(publisher);
+    private final RegistryReader reader = ViewFixtures.reader(publisher, lease -> 7, 1 << 20);
     private final Random random = new Random(1);
 
     @BeforeEach

@@ -34,11 +34,11 @@ class LargeAnswersTest {
     private final ViewPublisher publisher = new ViewPublisher(() -> 0, Duration.ofMinutes(3), budget);
     private final RegistryReader reader = ViewFixtures.reader(publisher);
 
-    /** 80 instances with 20 KB that compress only to about half. */
+    /** 160 instances with 20 KB that compress only to about half. */
     private static List<LiveInstance> large() {
         List<LiveInstance> all = new ArrayList<>();
         Random random = new Random(1);
-        for (int i = 0; i < 80; i++) {
+        for (int i = 0; i < 160; i++) {
             byte[] noise = new byte[10_000];
             random.nextBytes(noise);
             LiveInstance small = ViewFixtures.shown("APP" + i % 2, "i" + i, InstanceStatus.UP);
@@ -73,7 +73,7 @@ class LargeAnswersTest {
         fillTheRegistryShare();
 
         for (Query query : List.of(Query.ALL, Query.DELTA, new Query.OneApplication("APP0"))) {
-            assertThat(reader.eureka().read(query, rendering)).isNotNull().isNotInstanceOf(Answer.Whole.class);
+            assertThat(reader.eureka().read(query, rendering)).isNotNull().isNotInstanceOf(Answer.InMemory.class);
             assertThat(plain(reader, query, rendering)).isEqualTo(plain(ViewFixtures.reader(roomy), query, rendering));
         }
         reader.trim();
@@ -83,7 +83,7 @@ class LargeAnswersTest {
     @Test
     void caches_shrink_when_the_registry_grows() {
         LARGE.forEach(publisher::changed);
-        assertThat(reader.eureka().read(Query.ALL, GZIP)).isInstanceOf(Answer.Whole.class);
+        assertThat(reader.eureka().read(Query.ALL, GZIP)).isInstanceOf(Answer.InMemory.class);
         reader.trim();
         assertThat(budget.used(Share.CACHED_ANSWERS)).isGreaterThan(1_600_000);
 
@@ -99,7 +99,7 @@ class LargeAnswersTest {
         LARGE.forEach(publisher::changed);
 
         assertThat(blocks()).allMatch(block -> block.size() * 20_000 <= Block.MAX_BYTES);
-        assertThat(blocks().mapToInt(Block::size).sum()).isEqualTo(80);
+        assertThat(blocks().mapToInt(Block::size).sum()).isEqualTo(160);
     }
 
     private Stream<Block> blocks() {

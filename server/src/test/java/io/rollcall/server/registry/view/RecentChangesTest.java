@@ -53,7 +53,8 @@ class RecentChangesTest {
     }
 
     private static List<LiveInstance> listed(RecentChanges recent) {
-        return recent.blocks().getOrDefault("APP", List.of()).stream()
+        return recent.inRow(ApplicationIndex.row("APP")).stream()
+                .flatMap(List::stream)
                 .flatMap(block -> block.instances().stream())
                 .toList();
     }

@@ -121,7 +121,7 @@ final class ConnectionBudget extends BaseFilter {
 
     @Override
     public NextAction handleWrite(FilterChainContext context) {
-        QueuedWrite.observe(ConnectionMemory.of(context.getConnection()), context.getTransportContext());
+        QueuedWrite.observe(ConnectionMemory.of(context.getConnection()), context);
         return context.getInvokeAction();
     }
 

@@ -37,6 +37,9 @@ public final class UnreadData {
     /** Grizzly's and this class's objects for one queued write. */
     static final int CLAIM_BYTES = 512;
 
+    /** The same for each further array of a write or of an answer. */
+    private static final int PART_BYTES = 100;
+
     private final HeapBudget budget;
     private final Share share;
     private final LongSupplier nanos;
@@ -51,7 +54,20 @@ public final class UnreadData {
     /** The number of pieces of each size. */
     private final TreeMap<Long, Integer> sizes = new TreeMap<>();
 
-    private record Piece(Object data, long bytes) {}
+    /**
+     * @param bytes the size with all parts
+     * @param parts arrays that other pieces may share; empty if the data is one object
+     */
+    private record Piece(Object data, long bytes, List<byte[]> parts) {
+
+        Piece(byte[] array) {
+            this(array, array.length, List.of());
+        }
+
+        long ownBytes() {
+            return parts.isEmpty() ? bytes : (long) PART_BYTES * parts.size();
+        }
+    }
 
     private static final class Reader {
         final Set<Claim> claims = new HashSet<>();
@@ -78,6 +94,10 @@ public final class UnreadData {
         private Claim(NIOConnection connection, List<Piece> pieces) {
             this.connection = connection;
             this.pieces = pieces;
+        }
+
+        private long ownBytes() {
+            return CLAIM_BYTES + (long) PART_BYTES * Math.max(0, pieces.size() - 1);
         }
 
         /** Notes that the client has read something. A new request is not progress. */
@@ -107,12 +127,17 @@ public final class UnreadData {
 
     /** Counts an object until the claim is released or the connection closes. Its size must be the same in all claims. */
     public Claim claim(NIOConnection connection, Object data, long bytes) {
-        return count(new Claim(connection, List.of(new Piece(data, bytes))));
+        return count(new Claim(connection, List.of(new Piece(data, bytes, List.of()))));
+    }
+
+    /** The same for an answer in pieces. Only the first claim of a list visits its arrays. */
+    public Claim claimPieces(NIOConnection connection, List<byte[]> pieces, long length) {
+        return count(new Claim(connection, List.of(new Piece(pieces, length, pieces))));
     }
 
     Claim claim(NIOConnection connection, List<byte[]> arrays) {
         List<Piece> pieces = new ArrayList<>(arrays.size());
-        arrays.forEach(array -> pieces.add(new Piece(array, array.length)));
+        arrays.forEach(array -> pieces.add(new Piece(array)));
         return count(new Claim(connection, pieces));
     }
 
@@ -126,13 +151,8 @@ public final class UnreadData {
         readers.computeIfAbsent(claim.connection, first -> new Reader(nanos.getAsLong()))
                 .claims
                 .add(claim);
-        budget.take(share, CLAIM_BYTES);
-        for (Piece piece : claim.pieces) {
-            if (claims.merge(piece.data, 1, Integer::sum) == 1) {
-                sizes.merge(piece.bytes, 1, Integer::sum);
-                budget.take(share, piece.bytes);
-            }
-        }
+        budget.take(share, claim.ownBytes());
+        claim.pieces.forEach(this::add);
         // The largest piece may exceed the capacity. Otherwise a very large answer could never be sent.
         while (!sizes.isEmpty() && budget.room(share) + sizes.lastKey() < 0) {
             makeRoom();
@@ -140,13 +160,24 @@ public final class UnreadData {
         return claim;
     }
 
+    private void add(Piece piece) {
+        if (claims.merge(piece.data, 1, Integer::sum) == 1) {
+            sizes.merge(piece.bytes, 1, Integer::sum);
+            budget.take(share, piece.ownBytes());
+            piece.parts.forEach(part -> add(new Piece(part)));
+        }
+    }
+
     private void uncount(Claim claim) {
-        budget.giveBack(share, CLAIM_BYTES);
-        for (Piece piece : claim.pieces) {
-            if (claims.computeIfPresent(piece.data, (data, count) -> count == 1 ? null : count - 1) == null) {
-                sizes.computeIfPresent(piece.bytes, (size, count) -> count == 1 ? null : count - 1);
-                budget.giveBack(share, piece.bytes);
-            }
+        budget.giveBack(share, claim.ownBytes());
+        claim.pieces.forEach(this::remove);
+    }
+
+    private void remove(Piece piece) {
+        if (claims.computeIfPresent(piece.data, (data, count) -> count == 1 ? null : count - 1) == null) {
+            sizes.computeIfPresent(piece.bytes, (size, count) -> count == 1 ? null : count - 1);
+            budget.giveBack(share, piece.ownBytes());
+            piece.parts.forEach(part -> remove(new Piece(part)));
         }
     }
 
@@ -164,15 +195,20 @@ public final class UnreadData {
      *
      * @param data needs no room if another client reads it already; null if it is not rendered yet
      */
-    public synchronized boolean hasRoomFor(byte @Nullable [] data) {
-        while (!fits(data) && hasStalledFor(CHANCE_NANOS)) {
-            makeRoom();
-        }
-        return fits(data);
+    public boolean hasRoomFor(byte @Nullable [] data) {
+        return hasRoomFor(data, data == null ? 0 : data.length);
     }
 
-    private boolean fits(byte @Nullable [] data) {
-        long shared = data != null && claims.containsKey(data) ? data.length : 0;
+    /** The same for any object that {@link #claim} or {@link #claimPieces} counts with this size. */
+    public synchronized boolean hasRoomFor(@Nullable Object data, long bytes) {
+        while (!fits(data, bytes) && hasStalledFor(CHANCE_NANOS)) {
+            makeRoom();
+        }
+        return fits(data, bytes);
+    }
+
+    private boolean fits(@Nullable Object data, long bytes) {
+        long shared = data != null && claims.containsKey(data) ? bytes : 0;
         return budget.used(share) - shared < budget.capacity(share) / 4 * 3;
     }
 

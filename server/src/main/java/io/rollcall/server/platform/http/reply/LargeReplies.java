@@ -4,25 +4,22 @@ import io.rollcall.server.platform.http.connections.ConnectionMemory;
 import io.rollcall.server.platform.http.connections.PacedStream;
 import io.rollcall.server.platform.http.connections.UnreadData;
 import io.rollcall.server.platform.http.workers.WorkerPool;
+import io.rollcall.server.platform.memory.MappedList;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
-import org.glassfish.grizzly.WriteHandler;
-import org.glassfish.grizzly.http.io.NIOOutputStream;
+import org.glassfish.grizzly.http.Method;
 import org.glassfish.grizzly.http.server.Request;
 import org.glassfish.grizzly.http.server.Response;
-import org.glassfish.grizzly.memory.Buffers;
-import org.glassfish.grizzly.memory.MemoryManager;
+import org.glassfish.grizzly.http.util.HttpStatus;
 import org.glassfish.grizzly.nio.NIOConnection;
 
 /** Sends the replies that a node cannot hand to Grizzly at once without a copy for each client. */
 record LargeReplies(ReplySender sender, Request request, Response response) {
-    /** One TLS record. */
-    private static final int PIECE_BYTES = 16_384;
-
     private NIOConnection connection() {
         return (NIOConnection) request.getRequest().getConnection();
     }
@@ -31,45 +28,43 @@ record LargeReplies(ReplySender sender, Request request, Response response) {
         return ConnectionMemory.of(connection()).unread();
     }
 
-    /** Encrypts a body piece by piece as the client reads it. Clients share the rest, and no thread waits. */
+    /** Encrypts a body as the client reads it. Clients share the rest, and no thread waits. */
     void encrypt(Reply.Whole reply) {
-        NIOConnection connection = connection();
-        NIOOutputStream out = response.getNIOOutputStream();
-        ByteBuffer body = reply.body().duplicate();
         byte[] array = reply.array();
-        UnreadData.Claim claim =
-                array == null ? unread().claim(connection, body, 0) : unread().claim(connection, array, array.length);
-        connection.setMaxAsyncWriteQueueSize(1);
-        new WriteHandler() {
-            @Override
-            public void onWritePossible() {
-                try {
-                    while (body.hasRemaining() && out.canWrite()) {
-                        int length = Math.min(PIECE_BYTES, body.remaining());
-                        out.write(Buffers.wrap(
-                                MemoryManager.DEFAULT_MEMORY_MANAGER, body.slice(body.position(), length)));
-                        body.position(body.position() + length);
-                    }
-                } catch (IOException gone) {
-                    onError(gone);
-                    return;
-                }
-                if (body.hasRemaining()) {
-                    StalledClientCheck.begin(connection, response, sender);
-                    out.notifyCanWrite(this);
-                } else {
-                    claim.release();
-                    sender.endOnceRead(connection, response);
-                }
-            }
+        ByteBuffer body = reply.body();
+        new PacedWrite(
+                        sender,
+                        request,
+                        response,
+                        List.of(body.duplicate()).iterator(),
+                        () -> array == null
+                                ? unread().claim(connection(), body, 0)
+                                : unread().claim(connection(), array, array.length))
+                .begin();
+    }
 
-            @Override
-            public void onError(Throwable gone) {
-                claim.release();
-                connection.terminateSilently();
-                ReplySender.finish(response);
-            }
-        }.onWritePossible();
+    /** Writes the pieces as the client reads them, or refuses the read. */
+    void send(Reply.InPieces reply) {
+        boolean hasBody = request.getMethod() != Method.HEAD;
+        if (hasBody && !unread().hasRoomFor(reply.pieces(), reply.length())) {
+            sender.send(request, response, Problem.overloaded(unread().refuse()).reply());
+            return;
+        }
+        response.setStatus(HttpStatus.OK_200);
+        reply.headers().forEach(response::setHeader);
+        response.setContentLengthLong(reply.length());
+        if (!hasBody) {
+            ReplySender.finish(response);
+            return;
+        }
+        ReplySender.enlargeSendBuffer(connection());
+        new PacedWrite(
+                        sender,
+                        request,
+                        response,
+                        new MappedList<>(reply.pieces(), ByteBuffer::wrap).iterator(),
+                        () -> unread().claimPieces(connection(), reply.pieces(), reply.length()))
+                .begin();
     }
 
     /** Renders a reply while it is sent, on a thread that may wait for the client. Small reads use other threads. */

@@ -2,6 +2,7 @@ package io.rollcall.server.platform.http.reply;
 
 import jakarta.ws.rs.core.StreamingOutput;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -22,6 +23,9 @@ public sealed interface Reply {
             return body.hasArray() ? body.array() : null;
         }
     }
+
+    /** A large response with status 200, in arrays that other responses may share. Clients of one answer share the list. */
+    record InPieces(Map<String, String> headers, List<byte[]> pieces, long length) implements Reply {}
 
     /** A response of unknown length with status 200, which is written while it is sent. */
     record Streamed(Map<String, String> headers, StreamingOutput body) implements Reply {}

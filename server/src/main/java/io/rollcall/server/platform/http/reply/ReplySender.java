@@ -64,6 +64,10 @@ public record ReplySender(
             }
             return;
         }
+        if (reply instanceof Reply.InPieces pieces) {
+            new LargeReplies(this, request, response).send(pieces);
+            return;
+        }
         NIOConnection connection = (NIOConnection) request.getRequest().getConnection();
         Reply.Whole whole = (Reply.Whole) reply;
         NIOOutputStream out = response.getNIOOutputStream();
@@ -85,11 +89,8 @@ public record ReplySender(
         if (whole.status() != HttpStatus.NO_CONTENT_204) {
             response.setContentLength(whole.length());
         }
-        // Grizzly logs a stack trace if the client has left meanwhile.
-        if (whole.length() > SEND_BUFFER
-                && connection.isOpen()
-                && connection.getWriteBufferSize() < LARGE_SEND_BUFFER) {
-            connection.setWriteBufferSize(LARGE_SEND_BUFFER);
+        if (whole.length() > SEND_BUFFER) {
+            enlargeSendBuffer(connection);
         }
         boolean hasBody = whole.length() > 0 && request.getMethod() != Method.HEAD;
         if (hasBody && request.isSecure() && whole.length() > SEND_BUFFER) {
@@ -105,6 +106,13 @@ public record ReplySender(
             log.debug("a client is gone", gone);
         }
         endOnceRead(connection, response);
+    }
+
+    static void enlargeSendBuffer(NIOConnection connection) {
+        // Grizzly logs a stack trace if the client has left meanwhile.
+        if (connection.isOpen() && connection.getWriteBufferSize() < LARGE_SEND_BUFFER) {
+            connection.setWriteBufferSize(LARGE_SEND_BUFFER);
+        }
     }
 
     /** Whether {@link #send} may convert a reply with this status to a {@link ListRefusal}. */

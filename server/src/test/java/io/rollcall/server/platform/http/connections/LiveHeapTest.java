@@ -1,0 +1,142 @@
+package io.rollcall.server.platform.http.connections;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.Port;
+import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.platform.Environment.HttpTuning;
+import io.rollcall.server.platform.memory.Share;
+import io.rollcall.testkit.Eventually;
+import io.rollcall.testkit.HttpConnection;
+import io.rollcall.testkit.Ports;
+import io.rollcall.testkit.TestIdentity;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Compares the live heap with the heap budget's own count, while clients abandon large answers. */
+@Tag("system")
+class LiveHeapTest {
+
+    /** An answer of 6 MB exceeds the buffers of the kernel. */
+    private static final int INSTANCES = 200;
+
+    private static final int INSTANCE_BYTES = 30_000;
+    private static final int CLIENTS = 4;
+
+    /** Less than one answer. */
+    private static final long TOLERANCE_BYTES = 5 << 20;
+
+    private int version;
+
+    private record Read(int port, String path, @Nullable SSLContext tls) {
+
+        HttpConnection connect() throws IOException {
+            return tls == null ? new HttpConnection(port) : new HttpConnection(port, tls);
+        }
+    }
+
+    @Test
+    void the_live_heap_agrees_with_the_budget_during_and_after_a_storm_of_large_reads(@TempDir Path folder)
+            throws Exception {
+        TestIdentity identity = TestIdentity.create(folder, "node");
+        SSLContext trusted = TestIdentity.trusting("TLS", identity);
+        int nacosPort = Ports.freePair(1_000);
+        Duration patient = Duration.ofMinutes(5);
+        try (LocalNode node = LocalNode.with(
+                        "tls.key-file=" + identity.key(),
+                        "tls.certificates-file=" + identity.certificate(),
+                        "tls.required=false",
+                        "consul.enabled=true",
+                        "nacos.port=" + nacosPort,
+                        "proxies.restart-grace=0s",
+                        "cache-mib=256")
+                .heap(1L << 30)
+                .tuning(new HttpTuning(patient, patient, patient, patient, true))
+                .start()) {
+            String nacos = "/nacos/v1/ns/instance/list?serviceName=large";
+            // Eureka's answer is in pieces, that of Nacos is one array, and that of the catalog is streamed.
+            List<Read> reads = List.of(
+                    new Read(node.port(), "/eureka/apps/LARGE", null),
+                    new Read(node.port(), "/eureka/apps/LARGE", trusted),
+                    new Read(nacosPort, nacos, null),
+                    new Read(nacosPort, nacos, trusted),
+                    new Read(node.port(), "/v1/health/service/large", null));
+            replaceAll(node);
+            for (Read read : reads) {
+                // The first read loads classes and starts threads.
+                try (HttpConnection client = read.connect()) {
+                    assertThat(client.ask(HttpConnection.get(read.path))
+                                    .expect(200)
+                                    .text()
+                                    .length())
+                            .isGreaterThan(INSTANCES * INSTANCE_BYTES);
+                }
+            }
+            long limit = uncountedBytes(node) + TOLERANCE_BYTES;
+            // Grizzly sweeps its time-out queues once a second, so one storm can miss what they keep.
+            for (int round = 0; round < 2; round++) {
+                for (Read read : reads) {
+                    storm(node, read, limit);
+                }
+            }
+        }
+    }
+
+    private void storm(LocalNode node, Read read, long limit) throws IOException {
+        List<HttpConnection> clients = new ArrayList<>();
+        for (int i = 0; i < CLIENTS; i++) {
+            replaceAll(node);
+            HttpConnection client = read.connect();
+            clients.add(client);
+            client.socket().setReceiveBufferSize(65_536);
+            client.send(HttpConnection.get(read.path));
+            client.read(true).expect(200);
+        }
+        Eventually.until(() -> node.budget.used(Share.UNREAD_ANSWERS) > 0);
+        assertThat(uncountedBytes(node)).as("while clients wait: %s", read).isLessThan(limit);
+        abort(clients);
+        Eventually.until(() -> node.budget.used(Share.UNREAD_ANSWERS) == 0);
+        assertThat(uncountedBytes(node)).as("after they have left: %s", read).isLessThan(limit);
+    }
+
+    /** No answer shares memory with an earlier one afterwards. */
+    private void replaceAll(LocalNode node) {
+        String text = version++ + "x".repeat(INSTANCE_BYTES);
+        for (int i = 0; i < INSTANCES; i++) {
+            node.register(Instance.of("LARGE", "large-" + i, "host", "10.0.0.1", new Port(8_000 + i, true))
+                    .withMoreMetadata(Map.of("text", text)));
+        }
+    }
+
+    private static void abort(List<HttpConnection> clients) throws IOException {
+        for (HttpConnection client : clients) {
+            client.socket().setSoLinger(true, 0);
+            client.close();
+        }
+    }
+
+    private static long uncountedBytes(LocalNode node) {
+        node.node.reader().trim();
+        long live = Long.MAX_VALUE;
+        // Only every fourth collection of the serial collector frees all dead objects.
+        for (int i = 0; i < 4; i++) {
+            System.gc();
+            live = Math.min(
+                    live,
+                    ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
+        }
+        return live - Stream.of(Share.values()).mapToLong(node.budget::used).sum();
+    }
+}
