@@ -16,8 +16,8 @@ import java.util.zip.Deflater;
  */
 @SuppressWarnings("ArrayRecordComponent") // compared by identity only
 public record Deflated(byte[] bytes, int plainLength, int crc, int crcShift) {
-    /** Compression level. Level 9 takes twice as long and saves only 2 %. */
-    private static final int LEVEL = 6;
+    /** Compression level. Each change compresses a part again, and level 6 takes almost three times as long to save 8 %. */
+    private static final int LEVEL = 3;
 
     private static final byte[] GZIP_HEADER = {0x1f, (byte) 0x8b, 8, 0, 0, 0, 0, 0, 0, (byte) 0xff};
     /** The final block, stored and empty. */
