@@ -10,6 +10,7 @@ import io.rollcall.testkit.LongRun;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.MethodOrderer;
@@ -46,12 +47,12 @@ class MigrationGuideIT {
                         .toList();
                 machines.startOld(machine, String.join(",", others));
             }
-            fleet.deploy(old.stream().map(machines::serviceUrl).toList());
+            fleet.deploy(old.stream().map(machines::serviceUrl).toList(), Optional.empty());
             old.forEach(this::awaitFleet);
         }
 
         private ShowsInstances at(String machine) {
-            return ShowsInstances.at(machines.serviceUrl(machine));
+            return machines.registry(machine);
         }
 
         void carryOut(String... names) {
@@ -81,7 +82,7 @@ class MigrationGuideIT {
         }
 
         private static String url(String machine) {
-            return "http://" + machine + (machine.startsWith("old") ? ":8761/eureka/" : ":8761");
+            return machine.startsWith("old") ? "http://" + machine + ":8761/eureka/" : "https://" + machine + ":8761";
         }
 
         void checkAll() {
@@ -150,6 +151,10 @@ class MigrationGuideIT {
                     .isEmpty());
         }
 
+        void assertNeedsLogin(String node) {
+            machines.node(node, "").getJson("/eureka/apps").expect(401);
+        }
+
         void assertNothingLost() {
             watch.assertNothingLost(machines::outputs);
         }
@@ -170,6 +175,7 @@ class MigrationGuideIT {
         try (Migration migration = new Migration(List.of("old-1"))) {
             migration.carryOut("short-node", "short-import");
             migration.awaitFleet("new-1");
+            migration.assertNeedsLogin("new-1");
             migration.watch("new-1");
             migration.carryOut("short-clients");
             migration.awaitFleet("new-1");
@@ -188,8 +194,9 @@ class MigrationGuideIT {
     void each_step_can_be_reversed_and_repeated_and_finally_the_whole_migration_reversed() {
         try (Migration migration = new Migration(List.of("old-1", "old-2"))) {
             migration.check("old-1", "old-2");
-            migration.carryOut("rehearse", "secret");
+            migration.carryOut("rehearse");
             assertThat(migration.machines.lastOutput()).contains("A dry run: nothing was changed.");
+            migration.carryOut("init");
 
             migration.carryOut("node");
             migration.carryOutAtSecond("node");
@@ -238,6 +245,7 @@ class MigrationGuideIT {
             migration.awaitNothingHeld("new-1");
             migration.awaitNothingHeld("new-2");
             migration.assertOverridden("new-2", 7);
+            migration.assertNeedsLogin("new-2");
             migration.assertNothingLost();
 
             migration.roll("node", "new");

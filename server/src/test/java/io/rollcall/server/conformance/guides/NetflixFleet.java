@@ -10,6 +10,7 @@ import com.netflix.appinfo.MyDataCenterInfo;
 import com.netflix.appinfo.MyDataCenterInstanceConfig;
 import com.netflix.discovery.DefaultEurekaClientConfig;
 import com.netflix.discovery.DiscoveryClient;
+import com.netflix.discovery.Jersey3DiscoveryClientOptionalArgs;
 import com.netflix.discovery.shared.transport.jersey3.Jersey3TransportClientFactories;
 import io.rollcall.server.process.traffic.FleetInstance;
 import io.rollcall.server.process.traffic.ShowsInstances;
@@ -17,9 +18,11 @@ import io.rollcall.testkit.Eventually;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import javax.net.ssl.SSLContext;
 
 /** Instances of the application FLEET, each with a real Netflix client, which shuffles its service URLs. */
 final class NetflixFleet implements AutoCloseable {
@@ -37,16 +40,16 @@ final class NetflixFleet implements AutoCloseable {
     }
 
     /** Replaces each client. The old one does not cancel, so that its instance must stay listed. */
-    void deploy(List<String> serviceUrls) {
+    void deploy(List<String> serviceUrls, Optional<SSLContext> trust) {
         stopClients();
         deployment++;
         for (int number = 0; number < SIZE; number++) {
             String id = instance(number).id();
-            clients.put(id, start(id, serviceUrls));
+            clients.put(id, start(id, serviceUrls, trust));
         }
     }
 
-    private DiscoveryClient start(String id, List<String> serviceUrls) {
+    private DiscoveryClient start(String id, List<String> serviceUrls, Optional<SSLContext> trust) {
         InstanceInfo self = InstanceInfo.Builder.newBuilder()
                 .setAppName("FLEET")
                 .setInstanceId(id)
@@ -59,10 +62,13 @@ final class NetflixFleet implements AutoCloseable {
                         .build())
                 .add("deployment", String.valueOf(deployment))
                 .build();
+        Jersey3DiscoveryClientOptionalArgs options = new Jersey3DiscoveryClientOptionalArgs();
+        trust.ifPresent(options::setSSLContext);
         return new DiscoveryClient(
                 new ApplicationInfoManager(new MyDataCenterInstanceConfig(), self),
                 new Settings(serviceUrls),
-                Jersey3TransportClientFactories.getInstance());
+                Jersey3TransportClientFactories.getInstance(),
+                options);
     }
 
     Set<String> ids() {

@@ -69,7 +69,7 @@ class LastingSkipsTest {
 
     private void startAloneWithNewDisk(String name) {
         fleet.cluster.members().forEach(VirtualNode::kill);
-        node(name).replaceDisk();
+        node(name).set("proxies.restart-grace=0s").replaceDisk();
         fleet.cluster.time.passUntil(node(name).start().node::mayBeRead);
     }
 
