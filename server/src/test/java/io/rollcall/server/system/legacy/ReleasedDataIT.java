@@ -28,6 +28,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.ParseException;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -222,7 +223,9 @@ class ReleasedDataIT {
                             "cluster-secret-file=" + files.resolve("secret"),
                             "issuers=company=" + claims.getIssuer() + " audience=rollcall keys=" + keys)
                     .start();
-            time.passUntil("the node is ready", () -> node.get("/health/ready").isGood());
+            // Without its peer, the node answers no list for one lease.
+            time.pass(Duration.ofSeconds(90));
+            time.passUntil("the node answers lists", node.node::mayBeRead);
             // The name of a saved login ends with the node's port.
             Path login = logins.findFirst().orElseThrow();
             Files.move(login, Path.of(login.toString().replaceFirst("\\d+%2F$", node.port() + "%2F")));
