@@ -21,8 +21,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The start of {@code why APP}: the verdict, the lost instances and the callers. Nodes of earlier releases give none of
- * these parts.
+ * The start of {@code why APP}: the verdict, the lost instances and the callers.
  *
  * @param callers null if the application has no trouble, or if no node has named them
  */

@@ -112,12 +112,12 @@ public final class WhyCommand extends NodeCommand {
         return answers;
     }
 
-    /** Asks for the history below a path. Returns null for nodes of earlier releases. */
+    /** Asks for the history below a path. Returns null if the node gives none. */
     static @Nullable HistoryDocument history(NodeClient node, String path) {
         return node.findIfServed(path + "/history", HistoryDocument.class).orElse(null);
     }
 
-    /** Empty if the namespace has no fallback, or the node has an earlier release. */
+    /** Empty if the namespace has no fallback. */
     static Optional<Ranking> ranking(NodeClient node, String app) {
         return node.findIfServed("applications/" + NodeClient.path(app) + "/ranking", Ranking.class);
     }

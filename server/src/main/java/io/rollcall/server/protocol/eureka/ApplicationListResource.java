@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.glassfish.grizzly.http.HttpRequestPacket;
 import org.glassfish.grizzly.http.server.Request;
+import org.glassfish.jersey.uri.UriComponent;
 import org.jspecify.annotations.Nullable;
 
 /** Eureka's routes for the full list and the delta, in every format. Most clients poll them. */
@@ -88,13 +89,9 @@ public record ApplicationListResource(RegistryReader reader, Pollers pollers, Ca
 
     /** The comma-separated values of a query parameter, in lower case. */
     private static List<String> parameter(Request request, String name) {
-        String query = request.getQueryString();
-        if (query == null) {
-            return List.of();
-        }
-        return Stream.of(query.split("&", -1))
-                .filter(pair -> pair.startsWith(name + "="))
-                .map(pair -> URLDecoder.decode(pair.substring(name.length() + 1), StandardCharsets.UTF_8))
+        // Only this value is decoded, so that a broken escape in another parameter fails no request.
+        return UriComponent.decodeQuery(request.getQueryString(), false, false).getOrDefault(name, List.of()).stream()
+                .map(value -> URLDecoder.decode(value, StandardCharsets.UTF_8))
                 .flatMap(values -> Stream.of(values.split(",", -1)))
                 .map(value -> value.strip().toLowerCase(Locale.ROOT))
                 .toList();

@@ -15,6 +15,7 @@ import io.rollcall.replication.replica.status.InstanceState;
 import io.rollcall.replication.replica.status.StatusRules;
 import io.rollcall.replication.replica.values.Marks;
 import io.rollcall.server.platform.config.checks.CheckMetadata;
+import io.rollcall.server.registry.format.DataCenterCorrection;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -70,7 +71,10 @@ record ShownEntry(PersistentEntry entry, boolean failsCheck, LiveInstance instan
 
     /** Whether callers get another statement than the stored one. Only such entries are decoded. */
     static boolean needsCopy(EncodedInstance stored) {
-        return isBlank(stored.vips()) || StoredEntry.hasMarks(stored) || CheckMetadata.mayHaveHeaders(stored.members());
+        return isBlank(stored.vips())
+                || StoredEntry.hasMarks(stored)
+                || CheckMetadata.mayHaveHeaders(stored.members())
+                || DataCenterCorrection.isNeeded(stored);
     }
 
     /** Spring's {@code DiscoveryClient} finds instances only by vipAddress, so an entry without one gets its application's name. */

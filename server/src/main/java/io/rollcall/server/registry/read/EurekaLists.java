@@ -16,7 +16,6 @@ import io.rollcall.server.platform.memory.PinnedList;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.registry.compose.ComposedViews;
 import io.rollcall.server.registry.format.Answer;
-import io.rollcall.server.registry.format.DataCenterCorrection;
 import io.rollcall.server.registry.format.EurekaXml;
 import io.rollcall.server.registry.format.GzipRecompressor;
 import io.rollcall.server.registry.format.InstanceJson;
@@ -380,7 +379,7 @@ public final class EurekaLists {
         return StatusState.markOf(known.encoded()).isPresent()
                 ? known.withEncoded(
                         EncodedInstance.of(StatusState.unmarked(known.encoded().instance())))
-                : DataCenterCorrection.of(known);
+                : known;
     }
 
     /** All status overrides as a JSON object from instance id to status. */

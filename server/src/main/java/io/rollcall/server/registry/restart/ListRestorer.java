@@ -6,6 +6,7 @@ import io.rollcall.replication.replica.state.SavedInstance;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.discovery.PeerSource;
+import io.rollcall.server.registry.format.DataCenterCorrection;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
@@ -122,7 +123,7 @@ public final class ListRestorer {
     private void importAll(SavedList saved, Predicate<Namespace> isProvided) throws IOException {
         LastList.Source<SavedInstance> missing = action -> saved.forEachListed(instance -> {
             if (!isProvided.test(Namespace.of(instance.key()))) {
-                action.accept(instance);
+                action.accept(DataCenterCorrection.of(instance));
             }
         });
         int leftOut = list.importAll(missing, saved.downtime(), leastStay);

@@ -9,7 +9,6 @@ import io.rollcall.replication.replica.state.PersistentKeys;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
-import io.rollcall.server.registry.format.DataCenterCorrection;
 import io.rollcall.server.registry.view.changes.ChangeFeed;
 import io.rollcall.server.registry.view.changes.ChangeTimes;
 import io.rollcall.server.registry.view.changes.RemovedInstances;
@@ -117,9 +116,8 @@ public final class ViewPublisher implements ChangeListener {
 
     /** Like {@link #show}, for the changes that the {@link Composition} makes or has intercepted. */
     public void announce(LiveInstance changed) {
-        LiveInstance corrected = DataCenterCorrection.of(changed);
         synchronized (views) {
-            publish(corrected);
+            publish(changed);
         }
         changes.publish(changed.key());
     }

@@ -23,7 +23,7 @@ public record HistoryDocument(
     /**
      * One event.
      *
-     * @param id the id of the instance; null in the answers of earlier releases
+     * @param id the id of the instance
      * @param says what happened, as the end of a sentence about the instance
      * @param by who caused it; null if the registry did, or if the client may not see it
      * @param write identifies the write that caused the event; all nodes report the same value
@@ -32,7 +32,7 @@ public record HistoryDocument(
      *     same cases
      */
     public record Event(
-            @Nullable String id,
+            String id,
             String at,
             String event,
             String says,

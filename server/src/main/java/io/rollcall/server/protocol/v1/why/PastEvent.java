@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An event of an instance that a node remembers.
  *
- * @param id the id of the instance; empty if the node runs an earlier release that does not send it
+ * @param id the id of the instance
  * @param node where it happened
  * @param event its name in the API
  * @param says what happened, as the end of a sentence about the instance
@@ -43,7 +43,7 @@ public record PastEvent(
 
     private static PastEvent read(HistoryDocument.Event event) {
         return new PastEvent(
-                Objects.toString(event.id(), ""),
+                event.id(),
                 Instant.parse(event.at()),
                 Words.printable(event.node()),
                 event.event(),
