@@ -27,7 +27,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Finds instances whose presence, status, weight or address stays different between nodes.
+ * Finds instances whose presence, status, weight or address stays different between nodes. It reads the lists of a
+ * namespace only if the nodes do not all report the same digest.
  *
  * <p>The lists of a busy cluster always differ, because they are read one after the other. So a difference counts only
  * if no node changes that instance during all pauses. Borrowed instances and copies of remotes never count, because each
@@ -71,9 +72,12 @@ record ListCheck(SortedMap<String, NodeClient> nodes, Consumer<Duration> sleep) 
     }
 
     private List<Differences> lastingDifferences() {
-        List<Differences> found = nodes.values().stream()
-                .flatMap(node -> node.get("namespaces", NamespacesDocument.class).namespaces().stream())
-                .map(NamespacesDocument.Listed::name)
+        Map<NamespacesDocument.Listed, Long> agreeing = nodes.values().stream()
+                .flatMap(node -> node.get("namespaces?digest=true", NamespacesDocument.class).namespaces().stream())
+                .collect(Collectors.groupingBy(each -> each, Collectors.counting()));
+        List<Differences> found = agreeing.entrySet().stream()
+                .filter(each -> each.getKey().digest() == null || each.getValue() < nodes.size())
+                .map(each -> each.getKey().name())
                 .filter(Namespace::isName)
                 .distinct()
                 .sorted()

@@ -109,8 +109,9 @@ record ApplicationTable(NodeClient node, OverviewDocument overview, List<Verdict
     }
 
     private Optional<StateCounts> read(OverviewDocument.Application application) {
-        return node.findDetail(NodeClient.path("applications", application.name()), ApplicationDocument.class)
-                .map(found -> StateCounts.of(found.instances()));
+        return node.findDetail(
+                        NodeClient.path("applications", application.name()) + "?brief=true", ApplicationDocument.class)
+                .map(StateCounts::of);
     }
 
     private Counts row(OverviewDocument.Application application, StateCounts counts) {

@@ -1,9 +1,9 @@
 package io.rollcall.server.cli.instances;
 
 import io.rollcall.server.platform.logging.Words;
+import io.rollcall.server.protocol.v1.document.ApplicationDocument;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,9 +23,9 @@ public final class StateCounts {
         byStatus.forEach((status, count) -> add(Words.words(status), count));
     }
 
-    public static StateCounts of(List<ListedInstance> instances) {
-        StateCounts counts = new StateCounts(Map.of());
-        instances.forEach(instance -> counts.add(groupOf(instance), 1));
+    public static StateCounts of(ApplicationDocument application) {
+        StateCounts counts = new StateCounts(Map.of("UP", application.omitted()));
+        application.instances().forEach(instance -> counts.add(groupOf(instance), 1));
         return counts;
     }
 
@@ -56,7 +56,7 @@ public final class StateCounts {
         add(to, moved);
     }
 
-    int total() {
+    public int total() {
         return groups.values().stream().reduce(0, Integer::sum);
     }
 

@@ -60,8 +60,11 @@ record ApplicationReport(
             @JsonIgnore @Nullable OutageDocument outage) {
         static Findings ask(NodeClient node, String app, Instant now) {
             String path = "applications/" + NodeClient.path(app);
-            Optional<List<ListedInstance>> listed = node.find("GET", path)
-                    .map(found -> node.as(ApplicationDocument.class, found).instances());
+            Optional<ApplicationDocument> application =
+                    node.find("GET", path + "?brief=true").map(found -> node.as(ApplicationDocument.class, found));
+            Optional<StateCounts> counts = application.map(StateCounts::of);
+            List<ListedInstance> listed =
+                    application.map(ApplicationDocument::instances).orElse(List.of());
             HistoryDocument history = WhyCommand.history(node, path);
             VerdictDocument verdict =
                     node.findIfServed(path + "/verdict", VerdictDocument.class).orElse(null);
@@ -69,14 +72,13 @@ record ApplicationReport(
                     node.findIfServed(path + "/outage", OutageDocument.class).orElse(null);
             List<String> notes = outage == null ? List.of() : outage.serviceNotes();
             List<String> story = new ArrayList<>();
-            story.add(listed.map(Findings::count)
+            story.add(counts.map(Findings::count)
                     .orElseGet(() -> notes.isEmpty()
                             ? missing(new KnownNames(node), app, history, verdict != null)
                             : "No instance is listed."));
             notes.forEach(note -> story.add(Words.printable(note)));
             ClusterDocument cluster = node.get("cluster", ClusterDocument.class);
-            Optional<String> origin =
-                    listed.flatMap(all -> all.stream().findFirst()).flatMap(Borrowed::origin);
+            Optional<String> origin = listed.stream().findFirst().flatMap(Borrowed::origin);
             story.addAll(Borrowed.story(node.namespace().stored(app), origin, WhyCommand.ranking(node, app), cluster));
 
             List<OutageDocument.Lost> lost = outage == null ? List.of() : outage.lost();
@@ -85,10 +87,10 @@ record ApplicationReport(
                 story.addAll(InstanceStory.ofMemory(history, now));
             }
             story.addAll(MaintenanceNotes.of(node)
-                    .filter(MaintenanceNotes.covering(listed.orElse(List.of())).or(rule -> concerns(rule, app, lost)))
+                    .filter(MaintenanceNotes.covering(listed).or(rule -> concerns(rule, app, lost)))
                     .lines());
             String name = Words.printable(cluster.node());
-            return new Findings(name, listed.map(List::size).orElse(0), history, story, verdict, outage);
+            return new Findings(name, counts.map(StateCounts::total).orElse(0), history, story, verdict, outage);
         }
 
         /** Whether a rule names the application, or the host of one of its lost instances. */
@@ -116,9 +118,8 @@ record ApplicationReport(
                             : "No instance is listed.");
         }
 
-        private static String count(List<ListedInstance> instances) {
-            return "Instances: " + instances.size() + " listed ("
-                    + StateCounts.of(instances).describe() + ").";
+        private static String count(StateCounts counts) {
+            return "Instances: " + counts.total() + " listed (" + counts.describe() + ").";
         }
     }
 

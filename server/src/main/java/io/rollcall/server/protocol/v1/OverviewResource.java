@@ -1,6 +1,7 @@
 package io.rollcall.server.protocol.v1;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.feature.http.JsonResponse;
@@ -15,6 +16,7 @@ import io.rollcall.server.platform.memory.PinnedList;
 import io.rollcall.server.protocol.v1.document.ApplicationDocument;
 import io.rollcall.server.protocol.v1.document.Documents;
 import io.rollcall.server.registry.Registry;
+import io.rollcall.server.registry.health.CheckState;
 import io.rollcall.server.registry.read.CallerList;
 import io.rollcall.server.registry.read.RegistryReader;
 import jakarta.ws.rs.GET;
@@ -24,6 +26,8 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.glassfish.grizzly.http.server.Request;
 import org.jspecify.annotations.Nullable;
 
@@ -43,31 +47,62 @@ public record OverviewResource(Registry registry, RegistryReader reader, History
             @Context Namespace namespace,
             @PathParam("app") String app,
             @QueryParam("own") @Nullable String own,
+            @QueryParam("id") @Nullable String id,
+            @QueryParam("brief") @Nullable String brief,
             @Context Request request) {
         boolean onlyOwn = Parameters.flag("own", own).orElse(false);
+        boolean isBrief = Parameters.flag("brief", brief).orElse(false);
         String name = InstanceKey.appName(app);
         if (!reader.list(namespace).has(name)) {
             throw new ProblemException(ProblemCode.NO_SUCH_APPLICATION, "no instance of '" + name + "' is here");
         }
         boolean showsAuthors = HistoryResource.showsAuthors(request);
+        Predicate<LiveInstance> hasId =
+                each -> id == null || id.equals(each.key().id());
         return JsonResponse.streamed(out -> {
-            PinnedList<LiveInstance> instances = onlyOwn
-                    ? reader.own().pinnedInstances(namespace, name)
-                    : reader.list(namespace).pinnedInstances(name);
+            Listed listed = listed(namespace, name, onlyOwn, hasId, isBrief);
             PinnedList<LiveInstance> unlisted =
-                    reader.pins().of(onlyOwn ? List.of() : unlisted(namespace, name), shown -> shown);
+                    reader.pins().of(onlyOwn ? List.of() : unlisted(namespace, name, hasId), shown -> shown);
             InstanceReport report = new InstanceReport(registry, reader.holds(), showsAuthors);
-            var document = new ApplicationDocument(name, report.of(instances), report.of(unlisted));
-            instances.whilePinned(() -> unlisted.whilePinned(() -> Documents.write(out, document)));
+            var document =
+                    new ApplicationDocument(name, report.of(listed.instances), report.of(unlisted), listed.omitted);
+            listed.instances.whilePinned(() -> unlisted.whilePinned(() -> Documents.write(out, document)));
         });
     }
 
-    private List<LiveInstance> unlisted(Namespace namespace, String app) {
+    private record Listed(PinnedList<LiveInstance> instances, int omitted) {}
+
+    private Listed listed(
+            Namespace namespace, String app, boolean onlyOwn, Predicate<LiveInstance> isWanted, boolean isBrief) {
+        List<LiveInstance> all = (onlyOwn
+                        ? reader.own().instances(StoredName.of(namespace, app))
+                        : reader.list(namespace).instances(app))
+                .stream().filter(isWanted).toList();
+        List<LiveInstance> shown = isBrief
+                ? Stream.concat(all.stream().limit(1), all.stream().skip(1).filter(this::isNotable))
+                        .toList()
+                : all;
+        return new Listed(reader.pins().of(shown, each -> each), all.size() - shown.size());
+    }
+
+    private boolean isNotable(LiveInstance shown) {
+        return shown.status() != InstanceStatus.UP
+                || shown.isHostDrained()
+                || shown.isRemembered()
+                || reader.holds().contains(shown.key())
+                || (shown.kind().isPersistent()
+                        && registry.check(shown.key())
+                                .filter(CheckState::cannotRun)
+                                .isPresent());
+    }
+
+    private List<LiveInstance> unlisted(Namespace namespace, String app, Predicate<LiveInstance> isWanted) {
         if (reader.origins(namespace).size() == 1) {
             return List.of();
         }
         CallerList list = reader.list(namespace);
         return reader.own().instances(StoredName.of(namespace, app)).stream()
+                .filter(isWanted)
                 .filter(own -> {
                     LiveInstance listed = list.find(own.key());
                     return listed == null || !listed.key().equals(own.key());

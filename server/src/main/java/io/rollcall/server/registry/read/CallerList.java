@@ -4,7 +4,6 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.StoredName;
-import io.rollcall.server.platform.memory.PinnedList;
 import io.rollcall.server.registry.compose.ComposedViews;
 import io.rollcall.server.registry.view.ApplicationChange;
 import io.rollcall.server.registry.view.ApplicationIndex;
@@ -103,11 +102,6 @@ public final class CallerList {
 
     public List<Endpoint> endpoints(Block block) {
         return block.endpoints(blockForms);
-    }
-
-    /** The {@link #instances} for a read that may wait for its client. */
-    public PinnedList<LiveInstance> pinnedInstances(String application) {
-        return pins.of(instances(application), shown -> shown);
     }
 
     /** The {@link #endpoints} for a read that may wait for its client. */

@@ -4,7 +4,6 @@ import io.rollcall.client.model.StatusCounts;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.StoredName;
-import io.rollcall.server.platform.memory.PinnedList;
 import io.rollcall.server.registry.view.ApplicationIndex;
 import io.rollcall.server.registry.view.ViewPublisher;
 import java.util.List;
@@ -30,11 +29,6 @@ public final class OwnInstances {
         return publisher.own(application.namespace()).instances(application.text());
     }
 
-    /** The same for a read that may wait for its client. */
-    public PinnedList<LiveInstance> pinnedInstances(Namespace namespace, String application) {
-        return pins.of(instances(StoredName.of(namespace, application)), shown -> shown);
-    }
-
     public @Nullable LiveInstance firstWithId(Namespace namespace, String id) {
         return publisher.own(namespace).firstWithId(id);
     }
@@ -51,6 +45,11 @@ public final class OwnInstances {
     /** The number of instances in a namespace. */
     public int size(Namespace namespace) {
         return index(namespace).counts().total();
+    }
+
+    /** A hash of all instances of a namespace. It is equal on nodes that have the same instances. */
+    public long digest(Namespace namespace) {
+        return publisher.own(namespace).digest();
     }
 
     /** Whether a namespace has instances. Cheaper than {@link #size} while instances register. */

@@ -9,6 +9,7 @@ import io.rollcall.server.registry.compose.ComposedViews;
 import io.rollcall.server.registry.compose.FailedOver;
 import io.rollcall.server.registry.compose.RemoteNamespace;
 import io.rollcall.server.registry.holds.Census;
+import io.rollcall.server.registry.holds.HeldIds;
 import io.rollcall.server.registry.pods.JoinedPods;
 import io.rollcall.server.registry.pods.Roster;
 import io.rollcall.server.registry.verdict.OutagePolicy.Expectation;
@@ -20,10 +21,13 @@ import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -140,14 +144,18 @@ public final class Verdicts {
 
     /** Like {@link #all}, but unsorted and as a stream, for a caller that keeps only some of the verdicts. */
     public Stream<ApplicationVerdict> unsorted() {
+        return trackedAnd(listed());
+    }
+
+    private Stream<ApplicationVerdict> trackedAnd(Stream<StoredName> listed) {
         Set<StoredName> remembered = new LinkedHashSet<>(tracked().toList());
-        return Stream.concat(remembered.stream(), listed().filter(each -> !remembered.contains(each)))
+        return Stream.concat(remembered.stream(), listed.filter(each -> !remembered.contains(each)))
                 .flatMap(each -> of(each).stream());
     }
 
     /** The part of {@link #all} that is not healthy. */
     public List<ApplicationVerdict> inTrouble() {
-        return unsorted()
+        return trackedAnd(listed(this::mayBeInTrouble))
                 .filter(each -> each.verdict().isTrouble())
                 .sorted(ApplicationVerdict.WORST_FIRST)
                 .toList();
@@ -159,7 +167,7 @@ public final class Verdicts {
             return List.of();
         }
         Instant now = wall.instant();
-        return unsorted()
+        return trackedAnd(listed(this::mayBeInTrouble))
                 .flatMap(each -> each.failover(now).stream())
                 .sorted(Comparator.comparingLong(FailedOver::sinceMillisAgo).reversed())
                 .toList();
@@ -232,10 +240,23 @@ public final class Verdicts {
         return isSynchronized.getAsBoolean();
     }
 
+    /** Without an incident and joined sources, an application is healthy if all its instances are UP and none is held. */
+    private Predicate<ApplicationView> mayBeInTrouble(Namespace namespace) {
+        boolean joins = views.origins(namespace).stream().anyMatch(source -> views.joins(namespace, source));
+        Map<StoredName, HeldIds> held = views.holds().byApplication();
+        return each -> joins
+                || each.counts().of(InstanceStatus.UP) < each.counts().total()
+                || (!held.isEmpty() && held.containsKey(new StoredName(each.name())));
+    }
+
     Stream<StoredName> listed() {
+        return listed(namespace -> any -> true);
+    }
+
+    private Stream<StoredName> listed(Function<Namespace, Predicate<ApplicationView>> isWanted) {
         Stream<StoredName> registered = publisher.all().entrySet().stream()
                 .filter(each -> !views.isRemote(each.getKey()))
-                .flatMap(each -> each.getValue().applications().all().stream())
+                .flatMap(each -> each.getValue().applications().all().stream().filter(isWanted.apply(each.getKey())))
                 .map(each -> new StoredName(each.name()));
         return Stream.concat(registered, pods.applications().distinct().filter(each -> !isRegistered(each)));
     }

@@ -71,7 +71,11 @@ class ViewPinsTest {
     }
 
     private PinnedList<LiveInstance> instances() {
-        return reader.list(Namespace.PUBLIC).pinnedInstances("APP");
+        return instances("APP");
+    }
+
+    private PinnedList<LiveInstance> instances(String application) {
+        return reader.pins().of(reader.list(Namespace.PUBLIC).instances(application), shown -> shown);
     }
 
     private Answer answer(Query query, Rendering rendering) {
@@ -143,7 +147,7 @@ class ViewPinsTest {
     @Test
     void the_older_of_two_readers_gives_way_but_not_one_whose_instances_stay() {
         publisher.changed(ViewFixtures.shown("QUIET", "q", InstanceStatus.UP));
-        PinnedList<LiveInstance> quiet = reader.list(Namespace.PUBLIC).pinnedInstances("QUIET");
+        PinnedList<LiveInstance> quiet = instances("QUIET");
         PinnedList<LiveInstance> older = instances();
         replace(40);
         PinnedList<LiveInstance> newer = instances();

@@ -13,6 +13,7 @@ import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.server.platform.logging.CapturedLog;
+import io.rollcall.server.platform.memory.Allocations;
 import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.Instances;
 import java.nio.file.Path;
@@ -36,6 +37,17 @@ class VerdictsTest {
     @BeforeEach
     void start() {
         scene.pass(1);
+    }
+
+    @Test
+    void the_search_for_trouble_judges_no_healthy_application() {
+        IntStream.range(0, 1_000).forEach(i -> node.register("APP" + i, "a"));
+        scene.run("1", DOWN);
+        Verdicts verdicts = node.node.verdicts();
+        assertThat(verdicts.inTrouble()).map(each -> each.application().text()).containsExactly("ORDERS");
+
+        assertThat(Allocations.ofReadAfter(round -> {}, verdicts::inTrouble))
+                .isLessThan(Allocations.ofReadAfter(round -> {}, verdicts::all) / 10);
     }
 
     @Test

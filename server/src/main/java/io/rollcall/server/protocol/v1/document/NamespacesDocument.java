@@ -1,6 +1,8 @@
 package io.rollcall.server.protocol.v1.document;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The answer to {@code GET namespaces}.
@@ -8,5 +10,10 @@ import java.util.List;
  * @param namespaces sorted by name
  */
 public record NamespacesDocument(List<Listed> namespaces) {
-    public record Listed(String name, int applications, int instances) {}
+    /** @param digest equal at nodes whose own instances are equal; null unless the request asks for it */
+    public record Listed(
+            String name,
+            int applications,
+            int instances,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String digest) {}
 }
