@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Counts the bytes that commands exchange with the nodes. */
+/** Counts the bytes and requests that commands exchange with the nodes. */
 class CommandCostTest {
     @AutoClose
     private final HeldFleet fleet;
@@ -51,7 +51,11 @@ class CommandCostTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
-            value = {"why SHOP | Instances: N listed (UP up, 1 down)"})
+            value = {
+                "why SHOP | Instances: N listed (UP up, 1 down)",
+                "why SHOP z | SHOP z ",
+                "get SHOP z | status      down"
+            })
     void a_command_does_not_read_the_other_instances_of_an_application(String command, String printed) {
         a().register(Instances.up("SHOP", "z").withStatus(InstanceStatus.DOWN));
         long[] costs = IntStream.of(100, 1_000)
@@ -75,5 +79,27 @@ class CommandCostTest {
         fleet.pass(2);
 
         assertThat(bytes(fleet.cluster.nodes(), "doctor", agree)).isLessThan(empty + 2_000);
+    }
+
+    @Test
+    void evict_asks_once_for_the_outcome_of_many_applications() {
+        IntStream.range(0, 200).forEach(i -> {
+            fleet.addLiving("a", "APP" + i, 1);
+            fleet.addDead("a", "APP" + i, 1);
+        });
+        fleet.pass(30);
+        long before = requests();
+
+        bytes(List.of(a()), "evict", "Removed 200 instances.");
+
+        assertThat(requests() - before).isBetween(1L, 10L);
+    }
+
+    private long requests() {
+        return a().routes().stream()
+                .filter(route -> route.label().contains("/api/v1/"))
+                .flatMap(route -> route.times().series().stream())
+                .mapToLong(series -> series.times().count())
+                .sum();
     }
 }

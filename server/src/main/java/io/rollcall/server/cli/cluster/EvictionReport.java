@@ -2,19 +2,25 @@ package io.rollcall.server.cli.cluster;
 
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.cli.remote.NodeClient;
+import io.rollcall.server.cli.remote.SelectionPages;
 import io.rollcall.server.platform.logging.Words;
-import io.rollcall.server.protocol.v1.document.ApplicationDocument;
 import io.rollcall.server.protocol.v1.document.EvictionDocument;
-import io.rollcall.server.protocol.v1.document.ListedInstance;
+import io.rollcall.server.protocol.v1.document.EvictionDocument.Application;
 import java.io.PrintWriter;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The outcome for each instance that was held before an eviction. */
 record EvictionReport(List<Name> removed, List<Name> renewed, List<Name> stillHeld, List<String> notReached) {
     private static final int MOST_PRINTED = 3;
+
+    /** For more applications, reading all instances of their namespace in pages costs less than a request for each. */
+    private static final int MOST_ASKED_SINGLY = 100;
 
     record Name(String namespace, String app, String id) {}
 
@@ -23,15 +29,21 @@ record EvictionReport(List<Name> removed, List<Name> renewed, List<Name> stillHe
         List<Name> removed = new ArrayList<>();
         List<Name> renewed = new ArrayList<>();
         List<Name> stillHeld = new ArrayList<>();
-        for (EvictionDocument.Application app : before.applications()) {
-            Map<String, List<Name>> outcomes = node
-                    .switchedTo(new Namespace(app.namespace()))
-                    .find("GET", NodeClient.path("applications", app.name()) + "?own=true")
-                    .stream()
-                    .flatMap(found -> node.as(ApplicationDocument.class, found).instances().stream())
-                    .collect(Collectors.toMap(ListedInstance::id, listed -> listed.held() ? stillHeld : renewed));
-            app.held().forEach(id -> outcomes.getOrDefault(id, removed).add(new Name(app.namespace(), app.name(), id)));
-        }
+        Map<String, List<Application>> byNamespace = before.applications().stream()
+                .collect(Collectors.groupingBy(Application::namespace, TreeMap::new, Collectors.toList()));
+        byNamespace.forEach((namespace, applications) -> {
+            NodeClient inside = node.switchedTo(new Namespace(namespace));
+            Stream<String> queries = applications.size() > MOST_ASKED_SINGLY
+                    ? Stream.of("")
+                    : applications.stream().map(app -> "app=" + NodeClient.path(app.name()));
+            Map<Name, List<Name>> outcomes = new HashMap<>();
+            queries.flatMap(query -> SelectionPages.read(inside, query).instances().stream())
+                    .forEach(each -> outcomes.put(
+                            new Name(namespace, each.app(), each.id()), each.held() ? stillHeld : renewed));
+            applications.stream()
+                    .flatMap(app -> app.held().stream().map(id -> new Name(namespace, app.name(), id)))
+                    .forEach(name -> outcomes.getOrDefault(name, removed).add(name));
+        });
         return new EvictionReport(removed, renewed, stillHeld, before.notReached());
     }
 

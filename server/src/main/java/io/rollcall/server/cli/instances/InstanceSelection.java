@@ -8,6 +8,7 @@ import io.rollcall.server.cli.console.TextTable;
 import io.rollcall.server.cli.remote.InstanceClient;
 import io.rollcall.server.cli.remote.MaintenanceNotes;
 import io.rollcall.server.cli.remote.NodeClient;
+import io.rollcall.server.cli.remote.SelectionPages;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.platform.network.Placement;
 import io.rollcall.server.protocol.v1.document.MaintenanceRuleDocument;
@@ -96,22 +97,12 @@ final class InstanceSelection {
     }
 
     private SelectionDocument find(NodeClient node, @Nullable String app) {
-        StringJoiner path = new StringJoiner("&", "instances?", "");
-        conditions().forEach(condition -> path.add("where=" + NodeClient.path(condition)));
+        StringJoiner query = new StringJoiner("&");
+        conditions().forEach(condition -> query.add("where=" + NodeClient.path(condition)));
         if (app != null) {
-            path.add("app=" + NodeClient.path(InstanceClient.app(app)));
+            query.add("app=" + NodeClient.path(InstanceClient.app(app)));
         }
-        List<Located> found = new ArrayList<>();
-        List<String> notes = new ArrayList<>();
-        String next = null;
-        do {
-            String after = next == null ? "" : "&after=" + NodeClient.path(next);
-            SelectionDocument page = node.get(path + after, SelectionDocument.class);
-            notes.addAll(page.notes());
-            found.addAll(page.instances());
-            next = page.next();
-        } while (next != null);
-        return new SelectionDocument(found, null, notes);
+        return SelectionPages.read(node, query.toString());
     }
 
     private static void print(List<Located> instances, PrintWriter out) {

@@ -9,10 +9,8 @@ import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.ApplicationDocument;
 import io.rollcall.server.protocol.v1.document.InstanceDocument;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
-import io.rollcall.server.protocol.v1.why.Borrowed;
 import io.rollcall.server.protocol.v1.why.InstanceFacts;
 import io.rollcall.server.registry.compose.Origin;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -76,20 +74,19 @@ public record InstanceClient(NodeClient node, InstanceKey key) {
     /** Asks for the instance's document and for its row in the list of its application. Fails if it is not known. */
     public InstanceFacts facts() {
         InstanceDocument document = document();
-        KnownNames names = new KnownNames(node);
-        ApplicationDocument application = node.as(ApplicationDocument.class, names.application(key.app()));
-        boolean isBorrowed = application.instances().stream()
-                .anyMatch(listed -> Borrowed.origin(listed).isPresent());
-        // A fallback hides the namespace's own instances from the ordinary list.
-        List<ListedInstance> own = isBorrowed
-                ? node.get("applications/" + NodeClient.path(key.app()) + "?own=true", ApplicationDocument.class)
-                        .instances()
-                : List.of();
-        return Stream.concat(own.stream(), application.instances().stream())
+        return row().map(listed -> new InstanceFacts(document, listed))
+                .orElseThrow(() -> new KnownNames(node).unknownInstance(key));
+    }
+
+    /** Prefers an own instance that a fallback hides. The filter is for nodes that ignore the parameter. */
+    private Optional<ListedInstance> row() {
+        return node
+                .find("GET", NodeClient.path("applications", key.app()) + "?id=" + NodeClient.path(key.id()))
+                .stream()
+                .map(found -> node.as(ApplicationDocument.class, found))
+                .flatMap(found -> Stream.concat(found.unlisted().stream(), found.instances().stream()))
                 .filter(listed -> listed.id().equals(key.id()))
-                .map(listed -> new InstanceFacts(document, listed))
-                .findFirst()
-                .orElseThrow(() -> names.unknownInstance(key));
+                .findFirst();
     }
 
     /** Same as {@link #facts}, with the last result of a health check that another node runs. */
@@ -111,13 +108,14 @@ public record InstanceClient(NodeClient node, InstanceKey key) {
         if (all.rules().isEmpty()) {
             return all;
         }
-        return all.filter(
-                MaintenanceNotes.covering(node
-                        .findDetail(NodeClient.path("applications", key.app()) + "?own=true", ApplicationDocument.class)
-                        .stream()
-                        .flatMap(found -> found.instances().stream())
-                        .filter(listed -> listed.id().equals(key.id()))
-                        .toList()));
+        return all.filter(MaintenanceNotes.covering(node
+                .findDetail(
+                        NodeClient.path("applications", key.app()) + "?own=true&id=" + NodeClient.path(key.id()),
+                        ApplicationDocument.class)
+                .stream()
+                .flatMap(found -> found.instances().stream())
+                .filter(listed -> listed.id().equals(key.id()))
+                .toList()));
     }
 
     /** A part of the page's document of an instance, for which the node asks its peers. */

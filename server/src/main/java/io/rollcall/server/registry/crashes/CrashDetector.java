@@ -27,6 +27,7 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
@@ -63,11 +64,14 @@ public final class CrashDetector implements AutoCloseable {
 
     private Consumer<PortFindings> listener = found -> {};
     private volatile PortFindings findings = PortFindings.NONE;
+    private volatile @Nullable Count lastCount;
     private @Nullable PortFile file;
     private boolean hasNewFindings;
     private long timerNumbers;
     private long nextRoundAt = NEVER;
     private Loop.Timer nextRound = () -> {};
+
+    private record Count(Map<String, Integer> byLabel, long validUntil) {}
 
     public CrashDetector(
             Config config,
@@ -338,13 +342,22 @@ public final class CrashDetector implements AutoCloseable {
         return connects.count(result);
     }
 
-    /** Counts the instances of this home by {@link PortCoverage#label}. It examines all. Empty if detection is off. */
+    /**
+     * Counts the instances of this home by {@link PortCoverage#label}; empty if detection is off. A count examines all, so
+     * it is reused for a second for each 1,000 instances, and at most for a minute.
+     */
     public Map<String, Integer> coverage() {
         if (!isOn(config)) {
             return Map.of();
         }
+        long now = requests.now();
+        Count last = lastCount;
+        if (last != null && now - last.validUntil < 0) {
+            return last.byLabel;
+        }
         Map<PortCoverage, Integer> counts = new EnumMap<>(PortCoverage.class);
-        for (InstanceKey key : replica.leases().ownInstances()) {
+        List<InstanceKey> own = replica.leases().ownInstances();
+        for (InstanceKey key : own) {
             TrackedInstance instance = requests.get(key);
             counts.merge(instance == null ? PortCoverage.UNTRACKED : instance.coverage(), 1, Integer::sum);
         }
@@ -352,6 +365,7 @@ public final class CrashDetector implements AutoCloseable {
         for (PortCoverage each : PortCoverage.values()) {
             byLabel.put(each.label(), counts.getOrDefault(each, 0));
         }
+        lastCount = new Count(Collections.unmodifiableMap(byLabel), now + Math.min(own.size() / 1_000, 60) * SECOND);
         return byLabel;
     }
 

@@ -7,8 +7,10 @@ import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.registry.view.ApplicationIndex;
 import io.rollcall.server.registry.view.ViewPublisher;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,16 +19,25 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OwnInstances {
     private final ViewPublisher publisher;
-    private final ViewPins pins;
+    private final HostIndex hosts;
 
-    OwnInstances(ViewPublisher publisher, ViewPins pins) {
+    OwnInstances(ViewPublisher publisher, HostIndex hosts) {
         this.publisher = publisher;
-        this.pins = pins;
+        this.hosts = hosts;
     }
 
     /** The instances of an application, sorted by id; empty if it has none. */
     public List<LiveInstance> instances(StoredName application) {
         return publisher.own(application.namespace()).instances(application.text());
+    }
+
+    /**
+     * The instances that have one of these as their host name or IP address, sorted by application and id.
+     *
+     * @param normalized see {@code Placement.normalize}
+     */
+    public Stream<LiveInstance> onHosts(Namespace namespace, Set<String> normalized) {
+        return hosts.find(namespace, index(namespace), normalized);
     }
 
     public @Nullable LiveInstance firstWithId(Namespace namespace, String id) {

@@ -49,7 +49,7 @@ public final class RegistryReader {
         this.budget = publisher.budget();
         this.cacheBytes = cacheBytes;
         this.pins = new ViewPins(publisher, views);
-        this.own = new OwnInstances(publisher, pins);
+        this.own = new OwnInstances(publisher, new HostIndex(this));
         InstanceJson instances = new InstanceJson(renewedAtMillis, views::hasEurekaPeers);
         VipIndex vips = new VipIndex(newCache((namespace, index) -> index.bytes()));
         this.eureka = new EurekaLists(publisher, views, instances, pins, vips, cacheBytes);

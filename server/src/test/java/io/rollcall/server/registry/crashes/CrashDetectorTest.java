@@ -51,6 +51,21 @@ class CrashDetectorTest {
     }
 
     @Test
+    void a_count_of_two_thousand_instances_is_reused_for_two_seconds() {
+        IntStream.range(0, 2_000).forEach(i -> node.register("MANY", "m" + i));
+        Map<String, Integer> first = node.node.crashes().coverage();
+        node.register("MANY", "late");
+
+        fleet.pass(1);
+        assertThat(node.node.crashes().coverage()).isEqualTo(first);
+        fleet.pass(1);
+        assertThat(node.node.crashes().coverage().values().stream()
+                        .mapToInt(count -> count)
+                        .sum())
+                .isEqualTo(2_003);
+    }
+
+    @Test
     void a_killed_process_is_found_within_two_seconds_and_a_renewal_ends_the_hold() {
         shop.kill();
         fleet.pass(2);

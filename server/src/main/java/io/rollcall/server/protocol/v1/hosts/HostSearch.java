@@ -11,8 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +36,7 @@ public record HostSearch(List<LiveInstance> onHost, List<LiveInstance> neighbour
                 .filter(each -> reader == null || reader.mayRead(each))
                 .toList();
         HostSearch found = of(
-                () -> namespaces.stream().flatMap(inventory::instances),
+                hosts -> namespaces.stream().flatMap(each -> inventory.instances(each, null, hosts)),
                 Placement.normalize(host),
                 readsAll ? "" : " that this login may read");
         if (found.absence != null) {
@@ -62,24 +61,26 @@ public record HostSearch(List<LiveInstance> onHost, List<LiveInstance> neighbour
                 .filter(text -> !text.isEmpty());
     }
 
-    /** Searches some instances. {@code which} describes them after the words "no instance". */
-    public static HostSearch of(Supplier<Stream<LiveInstance>> all, String host, String which) {
-        List<LiveInstance> onHost = matching(all.get(), placement -> placement.isOn(host));
+    /**
+     * Searches some instances for a normalized host.
+     *
+     * @param onHosts returns those that are on one of the given hosts, and all for an empty set
+     * @param which describes them after the words "no instance"
+     */
+    public static HostSearch of(Function<Set<String>, Stream<LiveInstance>> onHosts, String host, String which) {
+        List<LiveInstance> onHost = onHosts.apply(Set.of(host)).toList();
         if (onHost.isEmpty()) {
-            return new HostSearch(List.of(), List.of(), unknown(host, which, identifiers(all.get())));
+            return new HostSearch(List.of(), List.of(), unknown(host, which, identifiers(onHosts.apply(Set.of()))));
         }
         Set<String> aliases =
                 identifiers(onHost.stream()).filter(name -> !name.equals(host)).collect(Collectors.toSet());
-        Predicate<Placement> isNeighbour =
-                placement -> (aliases.contains(placement.hostName()) || aliases.contains(placement.ipAddr()))
-                        && !placement.isOn(host);
-        return new HostSearch(onHost, aliases.isEmpty() ? List.of() : matching(all.get(), isNeighbour), null);
-    }
-
-    private static List<LiveInstance> matching(Stream<LiveInstance> instances, Predicate<Placement> wanted) {
-        return instances
-                .filter(each -> wanted.test(new StatementFields(each.encoded()).hosts()))
-                .toList();
+        Stream<LiveInstance> named = aliases.isEmpty() ? Stream.empty() : onHosts.apply(aliases);
+        return new HostSearch(
+                onHost,
+                named.filter(each ->
+                                !new StatementFields(each.encoded()).hosts().isOn(host))
+                        .toList(),
+                null);
     }
 
     private static Stream<String> identifiers(Stream<LiveInstance> instances) {

@@ -18,12 +18,11 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Searches each namespace's own instances, and skips borrowed ones. A search decodes each instance, because an index by
- * host would slow down all registrations for a rare query. Thread-safe.
- */
+/** Searches each namespace's own instances, and skips borrowed ones. Thread-safe. */
 public record Inventory(RegistryReader reader) {
     /** The longest list in an answer. */
     public static final int MAX_LISTED = 1_000;
@@ -42,6 +41,22 @@ public record Inventory(RegistryReader reader) {
 
     public Stream<LiveInstance> instances(StoredName application) {
         return reader.own().instances(application).stream();
+    }
+
+    /**
+     * Narrows a search by the indexes of the registry. The result is sorted by application and id.
+     *
+     * @param app null for any application
+     * @param hosts in normalized form; empty for any host
+     */
+    public Stream<LiveInstance> instances(Namespace namespace, @Nullable String app, Set<String> hosts) {
+        if (hosts.isEmpty()) {
+            return app == null ? instances(namespace) : instances(StoredName.of(namespace, app));
+        }
+        return reader.own()
+                .onHosts(namespace, hosts)
+                .filter(each ->
+                        app == null || app.equals(Namespace.shown(each.key().app())));
     }
 
     static Placement placement(LiveInstance instance) {

@@ -10,6 +10,7 @@ import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
+import io.rollcall.server.platform.network.Placement;
 import io.rollcall.server.protocol.v1.document.Documents;
 import io.rollcall.server.protocol.v1.document.SelectionDocument;
 import jakarta.ws.rs.GET;
@@ -20,7 +21,9 @@ import jakarta.ws.rs.core.Response;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.glassfish.grizzly.http.server.Request;
 import org.jspecify.annotations.Nullable;
 
@@ -45,10 +48,10 @@ public final class SelectionResource {
             @QueryParam("app") @Nullable String app,
             @QueryParam("after") @Nullable String after) {
         String name = app == null ? null : InstanceKey.appName(app);
+        Set<String> hosts =
+                InstanceSelector.hosts(where).limit(1).map(Placement::normalize).collect(Collectors.toSet());
         List<SelectionDocument.Located> found = inventory
-                .instances(namespace)
-                .filter(each ->
-                        name == null || name.equals(Namespace.shown(each.key().app())))
+                .instances(namespace, name, hosts)
                 .filter(after == null ? any -> true : follows(after))
                 .filter(InstanceSelector.parse(where))
                 .limit(Inventory.MAX_LISTED + 1)

@@ -29,8 +29,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -45,7 +45,7 @@ record Selection(NodeContext node, MaintenanceRequest request, List<RuleTarget> 
         // Rules that apply have flagged their instances, which saves reading all other statements in each round.
         ActiveDrains active = registry.lastingDrains().active();
         boolean areFlagged = targets.stream().map(active::activation).allMatch(Optional::isPresent);
-        List<Match> matches = ownInstances(node, request, covered(targets))
+        List<Match> matches = ownInstances(node, request, covered(targets), hosts(request))
                 .filter(shown -> !areFlagged || shown.isHostDrained())
                 .map(shown -> readsMetadata ? registry.registered(shown.key()) : shown)
                 .filter(each -> each != null && index.matches(each.key(), each.encoded()))
@@ -64,13 +64,25 @@ record Selection(NodeContext node, MaintenanceRequest request, List<RuleTarget> 
                 .filter(namespace -> !node.reader().isRemote(namespace));
     }
 
-    /** The instances of the request's application, or else of the wanted namespaces. */
+    private static Set<String> hosts(MaintenanceRequest request) {
+        String host = request.selector().host();
+        return host.isEmpty() ? Set.of() : Set.of(host);
+    }
+
+    /**
+     * The instances of the request's application, or else of the wanted namespaces.
+     *
+     * @param hosts empty for any host
+     */
     private static Stream<LiveInstance> ownInstances(
-            NodeContext node, MaintenanceRequest request, Predicate<Namespace> wanted) {
+            NodeContext node, MaintenanceRequest request, Predicate<Namespace> wanted, Set<String> hosts) {
         Inventory inventory = new Inventory(node.reader());
-        return request.selector().application().map(inventory::instances).orElseGet(() -> namespaces(node, request)
-                .filter(wanted)
-                .flatMap(inventory::instances));
+        return request.selector()
+                .application()
+                .map(app -> inventory.instances(app.namespace(), app.shown(), hosts))
+                .orElseGet(() -> namespaces(node, request)
+                        .filter(wanted)
+                        .flatMap(each -> inventory.instances(each, null, hosts)));
     }
 
     /** The namespaces whose watchers must get the change. */
@@ -129,7 +141,7 @@ record Selection(NodeContext node, MaintenanceRequest request, List<RuleTarget> 
         Predicate<Namespace> isMeant = selector.isWholeHost() || request.has(MaintenanceRequest.Flag.ALL_NAMESPACES)
                 ? request::mayRead
                 : isCovered;
-        Supplier<Stream<LiveInstance>> own = () -> ownInstances(node, request, isMeant);
+        Function<Set<String>, Stream<LiveInstance>> own = hosts -> ownInstances(node, request, isMeant, hosts);
         Set<InstanceKey> seen = keys();
         List<Progress.Finding> found = new ArrayList<>();
         BiConsumer<LiveInstance, String> add = (each, why) -> {
@@ -137,7 +149,7 @@ record Selection(NodeContext node, MaintenanceRequest request, List<RuleTarget> 
                 found.add(new Progress.Finding(each, why));
             }
         };
-        own.get()
+        own.apply(hosts(request))
                 .filter(seemsToMatch)
                 .forEach(each -> add.accept(
                         each,
@@ -165,7 +177,7 @@ record Selection(NodeContext node, MaintenanceRequest request, List<RuleTarget> 
     }
 
     /** Containers on different hosts often share an IP address, so within one application only those without a name count. */
-    private Stream<LiveInstance> neighbours(Supplier<Stream<LiveInstance>> instances) {
+    private Stream<LiveInstance> neighbours(Function<Set<String>, Stream<LiveInstance>> instances) {
         RuleTarget selector = request.selector();
         Map<String, String> rest = new HashMap<>(selector.conditions());
         if (rest.remove(RuleTarget.HOST) == null) {
@@ -193,7 +205,7 @@ record Selection(NodeContext node, MaintenanceRequest request, List<RuleTarget> 
     Stream<String> unknownKeys() {
         return metadataKeys().stream()
                 .filter(key -> request.expect() != null)
-                .filter(key -> ownInstances(node, request, covered(targets))
+                .filter(key -> ownInstances(node, request, covered(targets), Set.of())
                         .noneMatch(each -> each.encoded().instance().metadata().containsKey(key)))
                 .map(key -> "no instance has the metadata key '" + Excerpt.of(key)
                         + "'; if it is misspelled, new instances get calls at once");
@@ -232,7 +244,7 @@ record Selection(NodeContext node, MaintenanceRequest request, List<RuleTarget> 
         String which = app == null ? "" : " of " + Excerpt.of(app.shown());
         String ofHost = selector.host().isEmpty()
                 ? null
-                : HostSearch.of(() -> ownInstances(node, request, covered(targets)), selector.host(), which)
+                : HostSearch.of(hosts -> ownInstances(node, request, covered(targets), hosts), selector.host(), which)
                         .absence();
         return ofHost != null
                 ? ofHost

@@ -53,6 +53,9 @@ record UnlistedSearch(NodeContext node, Namespace namespace, String host) {
 
     private Stream<Unlisted> hidden() {
         CallerList list = node.reader().list(namespace);
+        if (!list.isDerived()) {
+            return Stream.empty();
+        }
         return node.verdicts().in(namespace).stream().flatMap(verdict -> Stream.ofNullable(
                         list.origin(verdict.application().shown()))
                 .filter(origin -> !origin.equals(namespace))
