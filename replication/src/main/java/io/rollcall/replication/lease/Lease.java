@@ -225,7 +225,7 @@ public final class Lease {
     }
 
     /** Records that a Eureka peer forwarded a request. {@code lastRequest} is the time of the one before, 0 if none. */
-    public void forwardedByEurekaPeer(long lastRequest) {
+    void forwardedByEurekaPeer(long lastRequest) {
         if (!forwardedBefore) {
             lastDirectAt = lastRequest;
             forwardedBefore = true;

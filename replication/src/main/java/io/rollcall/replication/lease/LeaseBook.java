@@ -45,6 +45,7 @@ public final class LeaseBook {
 
     private final long mostNanos;
     private final boolean eurekaDouble;
+    private volatile boolean hasHeardEurekaPeer;
 
     /** {@code eurekaDouble} extends a renewed lease by two durations, as a Eureka server does, up to {@code most}. */
     public LeaseBook(Duration most, boolean eurekaDouble) {
@@ -100,6 +101,17 @@ public final class LeaseBook {
                 action.accept(lease);
             }
         }
+    }
+
+    /** See {@link Lease#forwardedByEurekaPeer}. The lease need not be in this book. Any thread may call this. */
+    public void forwardedByEurekaPeer(Lease lease, long lastRequest) {
+        hasHeardEurekaPeer = true;
+        lease.forwardedByEurekaPeer(lastRequest);
+    }
+
+    /** Whether a Eureka peer has ever forwarded a request to this node. Any thread may call this. */
+    public boolean hasHeardEurekaPeer() {
+        return hasHeardEurekaPeer;
     }
 
     /** All leases, for reports. Any thread may iterate over them. */

@@ -88,8 +88,11 @@ public final class LeaseReport {
         return lease.isRenewedOnlyByEurekaPeers(state.now());
     }
 
-    /** Counts the listed instances whose renewals reach this node only through Eureka servers. It examines all. */
+    /** Counts the listed instances whose renewals reach this node only through Eureka servers. Beside them, it examines all. */
     public int renewedOnlyByEurekaPeers() {
+        if (!state.leases().hasHeardEurekaPeer()) {
+            return 0;
+        }
         long now = state.now();
         return (int) state.live().allListed().stream()
                 .filter(instance -> instance.lease().isRenewedOnlyByEurekaPeers(now))

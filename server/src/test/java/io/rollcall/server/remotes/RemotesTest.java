@@ -339,7 +339,8 @@ class RemotesTest {
         try (LocalNode node = new LocalNode()) {
             node.register("ORDERS", "a");
             for (String path : List.of("/api/v1/cluster", "/api/v1/applications/ORDERS")) {
-                server.stubFor(get(path).willReturn(okJson(node.get(path).text())));
+                server.stubFor(get(urlPathEqualTo(path))
+                        .willReturn(okJson(node.get(path).text())));
             }
 
             assertThat(CommandRun.of("why", "orders", "--at", url()).out())

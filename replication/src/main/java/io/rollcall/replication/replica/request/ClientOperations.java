@@ -182,7 +182,7 @@ public record ClientOperations(
         Lease lease = publisher.startLease(key, encoded, before);
         long lastRenewal = before == null ? 0 : before.lease().renewedAt();
         writer.writeEncoded(key, encoded, dirty, stored, state.table().self(), lease, ActionType.ADDED);
-        Renewals.recordSender(lease, lastRenewal, state.now(), origin);
+        Renewals.recordSender(state.leases(), lease, lastRenewal, state.now(), origin);
     }
 
     /** Whether the home receives this request as well: a Eureka server sends it to every node. */

@@ -3,6 +3,7 @@ package io.rollcall.replication.replica.request;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.replication.lease.Lease;
+import io.rollcall.replication.lease.LeaseBook;
 import io.rollcall.replication.record.DirtyCheck;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
@@ -137,14 +138,14 @@ public record Renewals(
         if (!state.leases().renew(lease, now)) {
             return false;
         }
-        recordSender(lease, before, now, origin);
+        recordSender(state.leases(), lease, before, now, origin);
         return true;
     }
 
     /** Records whether a request came directly or through a Eureka server. */
-    static void recordSender(Lease lease, long before, long now, RequestOrigin origin) {
+    static void recordSender(LeaseBook book, Lease lease, long before, long now, RequestOrigin origin) {
         if (origin == RequestOrigin.EUREKA_PEER) {
-            lease.forwardedByEurekaPeer(before);
+            book.forwardedByEurekaPeer(lease, before);
         } else {
             lease.receivedDirectly(now);
         }

@@ -12,8 +12,10 @@ import io.rollcall.replication.lease.ImportMark;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.platform.memory.Allocations;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.platform.network.PortConnector.Result;
+import io.rollcall.server.protocol.v1.ClusterResource;
 import io.rollcall.server.registry.crashes.Workload.Program;
 import io.rollcall.server.registry.holds.HoldReason;
 import io.rollcall.testkit.Instances;
@@ -48,6 +50,16 @@ class CrashDetectorTest {
 
     private void passWithoutHold(int seconds) {
         fleet.passChecking(seconds, () -> assertThat(held()).isEmpty());
+    }
+
+    @Test
+    void the_state_of_the_cluster_visits_no_instance_at_each_poll() {
+        ClusterResource cluster = new ClusterResource(node.node);
+        long empty = Allocations.ofReadAfter(round -> {}, () -> cluster.document(null));
+        IntStream.range(0, 10_000).forEach(i -> node.register("MANY", "m" + i));
+
+        assertThat(Allocations.ofReadAfter(round -> node.register("MANY", "n" + round), () -> cluster.document(null)))
+                .isLessThan(2 * empty);
     }
 
     @Test
