@@ -20,7 +20,7 @@ record CrashMetrics(CrashDetector detector) implements MetricGroup {
         }
         Metric instances = page.gauge(
                 "registry_crash_detection_instances",
-                "Instances whose home is this node; it detects a crash early only in the state covered",
+                "Instances whose home is this node, counted within the last minute; it detects a crash early only in the state covered",
                 "state");
         detector.coverage().forEach((state, count) -> instances.add(count, state));
     }
