@@ -33,7 +33,7 @@ final class HostIndex {
     private record Hashes(String text) implements BlockValues.Value {
         static Hashes of(Stream<String> hosts) {
             StringBuilder text = new StringBuilder();
-            hosts.forEach(host -> text.append((char) (host.hashCode() * 0x9E3779B9 >>> 16)));
+            hosts.forEach(host -> text.append((char) ((host.hashCode() * 0x9E3779B9) >>> 16)));
             return new Hashes(text.toString());
         }
 
