@@ -28,12 +28,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import org.glassfish.grizzly.WriteHandler;
 import org.glassfish.grizzly.http.HttpRequestPacket;
+import org.glassfish.grizzly.http.Method;
 import org.glassfish.grizzly.http.io.NIOOutputStream;
 import org.glassfish.grizzly.http.server.HttpHandler;
 import org.glassfish.grizzly.http.server.Request;
 import org.glassfish.grizzly.http.server.RequestExecutorProvider;
 import org.glassfish.grizzly.http.server.Response;
 import org.glassfish.grizzly.nio.NIOConnection;
+import org.glassfish.grizzly.threadpool.Threads;
 import org.glassfish.grizzly.utils.DelayedExecutor;
 import org.jspecify.annotations.Nullable;
 
@@ -116,16 +118,30 @@ final class RequestDispatcher extends HttpHandler {
     }
 
     /**
-     * Chooses the thread for a request. A peer's fully received message stays on the I/O thread, because its handler
-     * only queues the message, which is cheaper than waking a worker.
+     * Chooses the thread for a request. A request that only enters a queue stays on the I/O thread, because that is cheaper
+     * than waking another thread first. Grizzly also asks for the thread that continues a large answer.
      */
     private @Nullable Executor executor(Request request) {
-        HttpRequestPacket packet = request.getRequest();
-        boolean isComplete =
-                packet.getContentLength() > 0 && !packet.isExpectContent() && !StrictCodec.isInPieces(packet);
-        return isComplete && routes.of(packet).role() == Role.PEER && readsAnswers(request)
+        return onlyEntersQueue(request) && readsAnswers(request)
                 ? Runnable::run
                 : super.getRequestExecutorProvider().getExecutor(request);
+    }
+
+    private boolean onlyEntersQueue(Request request) {
+        HttpRequestPacket packet = request.getRequest();
+        Route route = routes.of(packet);
+        if (route.role() == Role.PEER) {
+            return packet.getContentLength() > 0 && !packet.isExpectContent() && !StrictCodec.isInPieces(packet);
+        }
+        // While all workers are busy, one of Grizzly's threads sends a cached answer, so that it does not wait for
+        // them.
+        return route.pool() == WorkerPool.READS
+                && !route.isImmediate()
+                && packet.getMethod() == Method.GET
+                && packet.getContentLength() <= 0
+                && !packet.isChunked()
+                && !request.getResponse().isSuspended()
+                && workers.hasFreeThread(WorkerPool.READS);
     }
 
     @Override
@@ -181,7 +197,8 @@ final class RequestDispatcher extends HttpHandler {
                 answer(route, request, response, NO_BODY);
                 return;
             }
-            Reply cached = answerFast(route, request, NO_BODY);
+            // The fast lane has tried the answers that are small enough for the I/O thread.
+            Reply cached = Threads.isService() ? null : answerFast(route, request, NO_BODY);
             if (cached instanceof Reply.Whole || cached instanceof Reply.InPieces) {
                 sender.send(request, response, cached);
                 return;

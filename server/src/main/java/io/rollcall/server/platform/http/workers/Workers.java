@@ -78,6 +78,10 @@ public final class Workers implements AutoCloseable {
         return pool(pool);
     }
 
+    public boolean hasFreeThread(WorkerPool pool) {
+        return pool(pool).getActiveCount() < pool(pool).getMaximumPoolSize();
+    }
+
     public boolean isWaiting(WorkerPool pool) {
         return !pool(pool).getQueue().isEmpty();
     }
