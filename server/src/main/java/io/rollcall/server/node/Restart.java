@@ -2,6 +2,7 @@ package io.rollcall.server.node;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.replica.LastList;
 import io.rollcall.replication.replica.Peering;
 import io.rollcall.server.cluster.PeerQuestion;
@@ -191,9 +192,12 @@ final class Restart {
         return true;
     }
 
-    /** Present while the node takes writes, and refuses reads because it has no records from elsewhere. */
+    /** Present while the node takes writes, and refuses reads because it has no records and reaches no peer. */
     Optional<Instant> waitsForClientsSince() {
-        return Optional.ofNullable(wait).map(Wait::since);
+        return Optional.ofNullable(wait)
+                .filter(any ->
+                        node.peers().view().peers().stream().noneMatch(peer -> peer.link() == ClusterView.Link.UP))
+                .map(Wait::since);
     }
 
     /** Ends the start. Call it once, when the node has all else that its reads need. */

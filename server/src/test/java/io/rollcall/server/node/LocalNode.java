@@ -332,7 +332,9 @@ public class LocalNode implements HttpTarget, AutoCloseable {
     }
 
     public boolean isReadyAndLinked() {
-        return node.notReadyBecause().isEmpty() && node.report().missing().isEmpty();
+        return node.notReadyBecause().isEmpty()
+                && node.isSynchronized()
+                && node.report().missing().isEmpty();
     }
 
     public int port() {

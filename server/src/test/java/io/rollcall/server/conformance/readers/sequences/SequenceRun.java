@@ -68,7 +68,8 @@ final class SequenceRun implements Run {
                 "proxies.restart-grace=" + GRACE + "s",
                 "health.enabled=true",
                 "health.checks=*: none",
-                "fallback=dev=public");
+                "fallback=dev=public",
+                "fallback-except-persistent=false");
         comparison = new Comparison(cluster, addresses.values(), sequence.namespaces());
     }
 
