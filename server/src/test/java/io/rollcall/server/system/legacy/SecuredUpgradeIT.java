@@ -47,7 +47,7 @@ class SecuredUpgradeIT {
 
     private static HttpTarget asClient(RollcallProcess node) {
         SecuredSetup setup = node.setup().orElseThrow();
-        return new SecuredNode(node.url(), node.client(), setup.clients());
+        return new SecuredNode("https://" + node.address(), node.client(), setup.clients());
     }
 
     private void awaitListed(ProcessCluster cluster) {
