@@ -12,6 +12,7 @@ import io.rollcall.replication.replica.status.StatusState;
 import io.rollcall.replication.replica.values.Marks;
 import io.rollcall.replication.replica.values.OperatorValue;
 import io.rollcall.replication.replica.values.ValueEdit;
+import io.rollcall.server.platform.config.checks.CheckMetadata;
 import io.rollcall.server.platform.config.checks.CheckSpec;
 import io.rollcall.server.registry.history.InstanceHistory;
 import io.rollcall.server.registry.persistent.EntryProposals;
@@ -56,7 +57,11 @@ record EntryChanges(Replica replica, EntryProposals proposals, InstanceHistory h
         if (change instanceof Change.Register register) {
             return registered(register, state, caller);
         } else if (change instanceof Change.Amend amend) {
-            return state.with(RegistrarMarks.keptFrom(state.registered(), amend.instance()))
+            // The amendment was made from a registration without the headers of its check.
+            Map<String, String> headers = check(state);
+            headers.keySet().removeIf(name -> !CheckMetadata.isHeader(name));
+            return state.with(RegistrarMarks.keptFrom(
+                            state.registered(), amend.instance().withMoreMetadata(headers)))
                     .with(status.registered(amend.instance().status(), InstanceStatus.UNKNOWN, true));
         } else if (change instanceof Change.SetOverride set) {
             return state.withNewOverride(status.overridden(set.status()));

@@ -53,11 +53,15 @@ record ShownEntry(PersistentEntry entry, boolean failsCheck, LiveInstance instan
 
     /** Rules match the registered metadata, but the stored statement has the operator's values. */
     private static EncodedInstance withoutValues(PersistentEntry entry) {
-        return Marks.find(entry.encoded(), EntryValues.MARK).isPresent() ? statement(entry) : entry.encoded();
+        boolean differs = Marks.find(entry.encoded(), EntryValues.MARK).isPresent()
+                || CheckMetadata.mayHaveHeaders(entry.encoded().members());
+        return differs ? statement(entry) : entry.encoded();
     }
 
+    /** It lacks the headers of the check, because a selection by metadata would let a reader guess them. */
     private static EncodedInstance statement(PersistentEntry entry) {
-        return EncodedInstance.of(StoredEntry.of(entry).state().registered());
+        return EncodedInstance.of(
+                CheckMetadata.withoutHeaders(StoredEntry.of(entry).state().registered()));
     }
 
     LiveInstance forReaders() {

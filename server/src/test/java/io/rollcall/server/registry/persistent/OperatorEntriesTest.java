@@ -15,6 +15,7 @@ import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.Change;
 import io.rollcall.server.registry.Mode;
+import io.rollcall.server.registry.Precondition;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.InstanceBody;
 import java.net.InetAddress;
@@ -157,6 +158,25 @@ class OperatorEntriesTest {
         }
         send("reader", "GET /api/v1/raft/entries", "").expectProblem(403, "use the role admin");
         send("ops", "GET /api/v1/raft/entries", "").expect(200);
+    }
+
+    @Test
+    void no_selection_sees_such_a_header_and_an_amendment_keeps_it() {
+        put("ops", WITH_HEADER, false).expect(200);
+        Instance registered = Objects.requireNonNull(node.registry.registered(DB.key()))
+                .encoded()
+                .instance();
+        assertThat(registered.metadata()).containsKey("rollcall.check").doesNotContainKey(HEADER);
+
+        node.registry.apply(
+                new Change.Amend(registered.withMoreMetadata(Map.of("secure", "true")), Precondition.NONE),
+                Caller.NODE);
+        node.pass(Duration.ofSeconds(1));
+
+        assertThat(stored(DB.key()))
+                .containsEntry("secure", "true")
+                .containsEntry(HEADER, "sesame")
+                .containsEntry(BY, "operator");
     }
 
     @Test
