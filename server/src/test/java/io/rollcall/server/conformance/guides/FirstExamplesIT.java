@@ -119,7 +119,8 @@ class FirstExamplesIT {
     }
 
     private void run(Guide guide, String name) {
-        String script = withFreePorts(guide.text(name));
+        // A demo reads no variables.
+        String script = withFreePorts(guide.text(name).replace("rollcall demo", "rollcall demo --port " + MAIN_PORT));
         if (script.startsWith("dig ")) {
             Needs.program("dig", "apt-get install bind9-dnsutils");
         }
