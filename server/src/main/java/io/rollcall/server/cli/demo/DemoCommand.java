@@ -65,7 +65,7 @@ public final class DemoCommand extends SettingsCommand {
 
     @Override
     public int run(Console console) {
-        GivenSettings settings = isolated(settings(console));
+        GivenSettings settings = withLocalChecks(isolated(settings(console)));
         return nodes == 1 ? runNode(withDns(settings), console.out()) : runCluster(settings, console.out());
     }
 
@@ -83,6 +83,13 @@ public final class DemoCommand extends SettingsCommand {
         return given.onlyFlags();
     }
 
+    /** The sample database is on loopback, which the default of a cluster does not permit. */
+    private static GivenSettings withLocalChecks(GivenSettings given) {
+        return given.flags().containsKey(Keys.HEALTH_ALLOW.name())
+                ? given
+                : given.with(Keys.HEALTH_ALLOW, "loopback, registrar");
+    }
+
     /** Turns DNS on. A demo keeps nothing, so it leaves no list and no marker for a restart either. */
     private static GivenSettings withDns(GivenSettings given) {
         Config config = given.config();
@@ -91,10 +98,6 @@ public final class DemoCommand extends SettingsCommand {
                 : given;
         if (config.setting(Keys.REMEMBER).source().equals("default")) {
             settings = settings.with(Keys.REMEMBER, "false");
-        }
-        if (config.get(Keys.HEALTH_ALLOW).isEmpty()) {
-            // The sample database is on loopback, also for a cluster.
-            settings = settings.with(Keys.HEALTH_ALLOW, "loopback, registrar");
         }
         if (config.get(DnsFeature.PORT).isPresent()) {
             return settings;

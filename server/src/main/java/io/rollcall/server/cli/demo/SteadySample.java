@@ -68,7 +68,7 @@ final class SteadySample {
         return of(STAGING.stored(instance(app, name, address, address, 8_080)));
     }
 
-    /** By default, nodes check a loopback address only if the entry was registered from loopback. */
+    /** The word {@code loopback} of {@code health.allow} permits only an entry that was registered from loopback. */
     private static SteadySample database(int port) {
         String loopback = InetAddress.getLoopbackAddress().getHostAddress();
         Instance entry = Instance.of("ORDERS-DB", "db-1", loopback, loopback, new Port(port, true))
