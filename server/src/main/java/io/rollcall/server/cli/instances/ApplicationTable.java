@@ -6,7 +6,6 @@ import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.ApplicationDocument;
 import io.rollcall.server.protocol.v1.document.OverviewDocument;
-import io.rollcall.server.protocol.v1.document.ProtectionDocument;
 import io.rollcall.server.protocol.v1.document.VerdictDocument;
 import io.rollcall.server.protocol.v1.why.Borrowed;
 import java.io.PrintWriter;
@@ -18,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import java.util.stream.Stream;
 
 /** The table of {@code ls} without arguments. */
 record ApplicationTable(NodeClient node, OverviewDocument overview, List<VerdictDocument> served) {
@@ -126,23 +124,10 @@ record ApplicationTable(NodeClient node, OverviewDocument overview, List<Verdict
         return new Counts(Integer.toString(counts.total()), text);
     }
 
-    /** The verdicts of earlier releases have no counts. Such a node reports only the instances that it holds itself. */
     private Map<String, Held> held() {
         Map<String, Held> held = new HashMap<>();
-        for (VerdictDocument verdict : served) {
-            if (verdict.held() != null) {
-                held.put(verdict.name(), new Held(verdict.held() - verdict.skipped(), verdict.skipped()));
-            }
-        }
-        if (held.isEmpty()) {
-            ProtectionDocument protection = node.get("protection", ProtectionDocument.class);
-            Stream.concat(
-                            protection.held().stream(),
-                            protection.silentNodes().stream().flatMap(silent -> silent.held().stream()))
-                    .distinct()
-                    .forEach(
-                            each -> held.merge(each.app(), new Held(1, 0), (sum, one) -> new Held(sum.offered + 1, 0)));
-        }
+        served.forEach(
+                verdict -> held.put(verdict.name(), new Held(verdict.held() - verdict.skipped(), verdict.skipped())));
         return held;
     }
 }

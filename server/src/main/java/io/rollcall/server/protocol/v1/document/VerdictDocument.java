@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param verdict the name of a verdict; newer nodes may know more
  * @param since an ISO 8601 time
- * @param held null at nodes up to release 6
  */
 public record VerdictDocument(
         String name,
@@ -20,7 +19,7 @@ public record VerdictDocument(
         String verdict,
         @Nullable String since,
         int up,
-        @Nullable Integer held,
+        int held,
         int skipped,
         int instances,
         String reason,
