@@ -262,7 +262,13 @@ class InitCommandTest {
                 data-dir: /srv/a
                 dns: {port: 53, bind: 10.0.0.5, allow: 10.0.0.0/8}
                 """;
-        Files.writeString(source, Files.readString(source).replace("access.strict-vips: true\n", "") + added);
+        String dataDir = "data-dir: ${config.dir:.}/rollcall-data\n";
+        Files.writeString(
+                source,
+                Files.readString(source)
+                                .replace("access.strict-vips: true\n", "")
+                                .replace(dataDir, "")
+                        + added);
 
         String out = init(own, "--add", "d=10.0.0.8").expect(0).out();
 
@@ -273,7 +279,7 @@ class InitCommandTest {
                 .map(IneffectiveSetting::setting)
                 .containsExactly("raft.members");
         assertThat(Files.readString(written))
-                .contains("${WORKERS:4}", "X-Note: a # b")
+                .contains("${WORKERS:4}", "X-Note: a # b", dataDir)
                 .doesNotContain("/srv/a", "dns.bind");
         assertThat(own.resolve("d/west.login")).hasContent("east:secret");
         assertThat(out).contains("for each new node: data-dir, dns.bind", "at each new node: /etc/west.pem");

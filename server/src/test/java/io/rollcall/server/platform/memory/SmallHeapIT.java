@@ -228,7 +228,10 @@ class SmallHeapIT {
     void a_node_that_is_too_small_for_its_cluster_names_a_heap_and_recovers_when_instances_leave() {
         RollcallProcess other = new RollcallProcess("name=b", "data-dir=" + folder);
         String[] cluster = {
-            "peers=" + node.url() + "," + other.url(), "cluster-secret-file=" + RollcallProcess.secretFile(folder)
+            "peers=" + node.url() + "," + other.url(),
+            "cluster-secret-file=" + RollcallProcess.secretFile(folder),
+            // The first node starts alone, and must answer reads.
+            "proxies.restart-grace=0s"
         };
         try (TestProcess large = start(other, 256, cluster)) {
             ready(large);
