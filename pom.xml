@@ -58,6 +58,7 @@
     <grizzly.version>4.0.2</grizzly.version>
     <woodstox.version>7.2.2</woodstox.version>
     <caffeine.version>3.3.1</caffeine.version>
+    <protobuf.version>4.32.1</protobuf.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <nimbus.version>10.10</nimbus.version>
     <!-- Preact 10.28.0 loses rows of a table. -->
