@@ -8,7 +8,7 @@ import java.util.List;
 public final class SelectionPages {
     private SelectionPages() {}
 
-    /** @param query encoded parameters; may be empty */
+    /** Reads all pages. The query has encoded parameters, and may be empty. */
     public static SelectionDocument read(NodeClient node, String query) {
         List<SelectionDocument.Located> found = new ArrayList<>();
         List<String> notes = new ArrayList<>();

@@ -42,7 +42,7 @@ record BlockRun(List<Block> blocks, BitSet firsts) {
             instances += block.size();
             bytes += block.jsonBytes();
             // The rows of the index use the low bits of the same hash.
-            int draw = (block.application().hashCode() * MIX >>> 16) % USUAL_INSTANCES;
+            int draw = ((block.application().hashCode() * MIX) >>> 16) % USUAL_INSTANCES;
             if (draw < block.size() || instances > Block.CAPACITY || bytes > Block.MAX_BYTES) {
                 return next;
             }

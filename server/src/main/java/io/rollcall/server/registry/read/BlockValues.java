@@ -2,9 +2,8 @@ package io.rollcall.server.registry.read;
 
 import io.rollcall.server.platform.memory.Grant;
 import io.rollcall.server.registry.view.Block;
-import java.lang.ref.WeakReference;
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -16,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BlockValues<V extends BlockValues.Value> {
 
-    /** The heap of a weak reference, of the places in both lists, and of a value's own object. */
+    /** The heap of a block's identity, of its places in the map and the list, and of a value's own object. */
     private static final int BLOCK_BYTES = 100;
 
     /** What a reader derives from one block. It must not refer to the block or to its instances. */
@@ -25,7 +24,9 @@ public final class BlockValues<V extends BlockValues.Value> {
         long bytes();
     }
 
-    private final List<WeakReference<Block>> blocks = new ArrayList<>();
+    /** By {@link Block#identity}. */
+    private final Map<Object, V> byBlock = new HashMap<>();
+
     private final List<V> values = new ArrayList<>();
     private long bytes;
 
@@ -35,28 +36,17 @@ public final class BlockValues<V extends BlockValues.Value> {
      */
     public BlockValues(List<Block> wanted, @Nullable BlockValues<V> earlier, Grant grant, Function<Block, V> read) {
         grant.take((long) BLOCK_BYTES * wanted.size());
-        Map<Block, V> known = earlier == null ? Map.of() : earlier.byBlock();
+        Map<Object, V> known = earlier == null ? Map.of() : earlier.byBlock;
         for (Block block : wanted) {
-            V value = known.get(block);
+            V value = known.get(block.identity());
             if (value == null) {
                 value = read.apply(block);
                 grant.take(value.bytes());
             }
-            blocks.add(new WeakReference<>(block));
+            byBlock.put(block.identity(), value);
             values.add(value);
             bytes += BLOCK_BYTES + value.bytes();
         }
-    }
-
-    private Map<Block, V> byBlock() {
-        Map<Block, V> known = new IdentityHashMap<>(blocks.size());
-        for (int i = 0; i < blocks.size(); i++) {
-            Block block = blocks.get(i).get();
-            if (block != null) {
-                known.put(block, values.get(i));
-            }
-        }
-        return known;
     }
 
     /** In the order of the blocks. The caller must not change the list. */

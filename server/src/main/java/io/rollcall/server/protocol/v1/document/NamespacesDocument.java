@@ -10,7 +10,11 @@ import org.jspecify.annotations.Nullable;
  * @param namespaces sorted by name
  */
 public record NamespacesDocument(List<Listed> namespaces) {
-    /** @param digest equal at nodes whose own instances are equal; null unless the request asks for it */
+    /**
+     * One namespace.
+     *
+     * @param digest equal at nodes whose own instances are equal; null unless the request asks for it
+     */
     public record Listed(
             String name,
             int applications,
