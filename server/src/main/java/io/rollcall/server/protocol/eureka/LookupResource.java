@@ -1,7 +1,6 @@
 package io.rollcall.server.protocol.eureka;
 
 import io.rollcall.client.wire.Namespace;
-import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
@@ -25,10 +24,8 @@ public record LookupResource(RegistryReader reader, CallerTable callers) {
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)
     public Response instance(
             @Context Namespace namespace, @PathParam("id") String id, @HeaderParam("Accept") @Nullable String accept) {
-        LiveInstance listed = reader.list(namespace).firstWithId(id);
-        // A drained client reads its status here, also while a fallback hides it.
         return Negotiation.instance(
-                200, reader, listed == null ? reader.own().firstWithId(namespace, id) : listed, accept);
+                200, reader, reader.firstWithId(namespace, id).orElse(null), accept);
     }
 
     /** An unknown address is not an error: the answer has no instances. */

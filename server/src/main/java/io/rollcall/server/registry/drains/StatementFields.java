@@ -50,6 +50,11 @@ public final class StatementFields {
         return hosts;
     }
 
+    /** Like {@link #hosts}, with the zone. */
+    public Placement placement() {
+        return new Placement(hosts().hostName(), hosts().ipAddr(), zone());
+    }
+
     private @Nullable String plainValue(String prefix) {
         int start = json().indexOf(prefix);
         return start < 0 ? null : plainText(start + prefix.length());

@@ -114,10 +114,6 @@ public final class CallerList {
         return view.get(key);
     }
 
-    public @Nullable LiveInstance firstWithId(String id) {
-        return view.firstWithId(id);
-    }
-
     /** The first namespace that supplies an application; null if the application does not exist. */
     public @Nullable Namespace origin(String application) {
         return view.origin(namespace.stored(application));

@@ -118,8 +118,8 @@ public final class DerivedCache<K, V> {
         return usedBytes.get();
     }
 
-    /** Fits the cache to its capacity, which falls as the registry grows. */
-    void trim() {
-        entries.policy().eviction().orElseThrow().setMaximum(capacity());
+    /** Fits the cache to its capacity, which falls as the registry grows, and to the bytes that other caches leave. */
+    void trim(long room) {
+        entries.policy().eviction().orElseThrow().setMaximum(Math.max(0, Math.min(capacity(), room)));
     }
 }

@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The instances of each namespace without what it borrows, for writes, limits, metrics and diagnosis. Answers to callers
@@ -19,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OwnInstances {
     private final ViewPublisher publisher;
-    private final HostIndex hosts;
+    private final InstanceIndex hosts;
 
-    OwnInstances(ViewPublisher publisher, HostIndex hosts) {
+    OwnInstances(ViewPublisher publisher, InstanceIndex hosts) {
         this.publisher = publisher;
         this.hosts = hosts;
     }
@@ -38,10 +37,6 @@ public final class OwnInstances {
      */
     public Stream<LiveInstance> onHosts(Namespace namespace, Set<String> normalized) {
         return hosts.find(namespace, index(namespace), normalized);
-    }
-
-    public @Nullable LiveInstance firstWithId(Namespace namespace, String id) {
-        return publisher.own(namespace).firstWithId(id);
     }
 
     /** The sorted names of a namespace's applications, in upper case and without the namespace. */
@@ -86,7 +81,7 @@ public final class OwnInstances {
         return counts;
     }
 
-    private ApplicationIndex index(Namespace namespace) {
+    ApplicationIndex index(Namespace namespace) {
         return publisher.own(namespace).applications();
     }
 }

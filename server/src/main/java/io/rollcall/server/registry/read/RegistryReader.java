@@ -3,6 +3,7 @@ package io.rollcall.server.registry.read;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.lease.Lease;
+import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.memory.Grant;
 import io.rollcall.server.platform.memory.HeapBudget;
@@ -21,6 +22,7 @@ import io.rollcall.server.registry.view.changes.ChangeFeed;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.ToLongBiFunction;
 import java.util.function.ToLongFunction;
@@ -33,6 +35,8 @@ public final class RegistryReader {
     private final ViewPins pins;
     private final OwnInstances own;
     private final BlockCache blockForms = new BlockCache();
+    private final InstanceIndex listedIds;
+    private final InstanceIndex ownIds;
     private final EurekaLists eureka;
     private final HeapBudget budget;
     private final long cacheBytes;
@@ -49,7 +53,9 @@ public final class RegistryReader {
         this.budget = publisher.budget();
         this.cacheBytes = cacheBytes;
         this.pins = new ViewPins(publisher, views);
-        this.own = new OwnInstances(publisher, new HostIndex(this));
+        this.own = new OwnInstances(publisher, InstanceIndex.byHost(this));
+        this.listedIds = InstanceIndex.byId(this);
+        this.ownIds = InstanceIndex.byId(this);
         InstanceJson instances = new InstanceJson(renewedAtMillis, views::hasEurekaPeers);
         VipIndex vips = new VipIndex(newCache((namespace, index) -> index.bytes()));
         this.eureka = new EurekaLists(publisher, views, instances, pins, vips, cacheBytes);
@@ -60,7 +66,11 @@ public final class RegistryReader {
     /** Fits the caches and the pins to the room that the heap budget has for them now. Must be called regularly. */
     public void trim() {
         pins.all().count();
-        derivedCaches.forEach(DerivedCache::trim);
+        long left = budget.capacity(Share.CACHED_ANSWERS);
+        for (DerivedCache<?, ?> cache : derivedCaches) {
+            cache.trim(left);
+            left -= cache.bytes();
+        }
         long room = budget.room(Share.CACHED_ANSWERS) + blockForms.bytes() + eureka.bytes();
         blockForms.trim(views::stored, room / 2);
         eureka.trim(room - blockForms.bytes());
@@ -69,6 +79,18 @@ public final class RegistryReader {
     /** What callers of a namespace get now. It includes every change that has returned. */
     public CallerList list(Namespace namespace) {
         return new CallerList(namespace, views, pins, blockForms);
+    }
+
+    /**
+     * An instance with this id in the {@link #list}, or else among the namespace's own instances. A drained client reads its
+     * status by its id, also while a fallback hides it.
+     */
+    public Optional<LiveInstance> firstWithId(Namespace namespace, String id) {
+        return listedIds
+                .find(namespace, list(namespace).index(), Set.of(id))
+                .findFirst()
+                .or(() ->
+                        ownIds.find(namespace, own.index(namespace), Set.of(id)).findFirst());
     }
 
     public EurekaLists eureka() {

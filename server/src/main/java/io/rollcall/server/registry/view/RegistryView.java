@@ -111,14 +111,4 @@ public record RegistryView(long version, ApplicationIndex applications, RecentCh
                 .flatMap(application -> application.blocks().stream())
                 .toList();
     }
-
-    public @Nullable LiveInstance firstWithId(String id) {
-        for (ApplicationView application : applications.all()) {
-            LiveInstance found = application.get(id);
-            if (found != null) {
-                return found;
-            }
-        }
-        return null;
-    }
 }

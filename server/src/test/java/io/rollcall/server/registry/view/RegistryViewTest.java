@@ -69,6 +69,5 @@ class RegistryViewTest {
                         .without(Map.of("NONE", Set.of("i")))
                         .all())
                 .isEmpty();
-        assertThat(RegistryView.EMPTY.firstWithId("i")).isNull();
     }
 }

@@ -12,6 +12,7 @@ import io.rollcall.server.platform.network.Placement;
 import io.rollcall.server.protocol.v1.document.Documents;
 import io.rollcall.server.protocol.v1.document.HostsDocument;
 import io.rollcall.server.protocol.v1.document.SelectionDocument;
+import io.rollcall.server.registry.drains.StatementFields;
 import io.rollcall.server.registry.holds.Liveness;
 import io.rollcall.server.registry.read.RegistryReader;
 import java.util.Comparator;
@@ -60,7 +61,7 @@ public record Inventory(RegistryReader reader) {
     }
 
     static Placement placement(LiveInstance instance) {
-        return Placement.of(instance.encoded().instance());
+        return new StatementFields(instance.encoded()).placement();
     }
 
     public SelectionDocument.Located describe(LiveInstance shown) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** In these tests, the instance ID has the host name host-ID, and all have the same IP address. */
-class HostIndexTest {
+class InstanceIndexTest {
     private final ViewPublisher publisher = ViewFixtures.publisher();
     private final RegistryReader reader = ViewFixtures.reader(publisher);
 
@@ -48,6 +48,10 @@ class HostIndexTest {
             assertThat(onHost("host-" + id))
                     .isEqualTo(
                             all.stream().filter(each -> each.endsWith(" " + id)).toList());
+            assertThat(reader.firstWithId(Namespace.PUBLIC, id)
+                            .map(found -> found.key().app() + " " + id))
+                    .isEqualTo(
+                            all.stream().filter(each -> each.endsWith(" " + id)).findFirst());
         }
         assertThat(onHost("10.0.0.1")).isEqualTo(List.copyOf(all));
     }

@@ -17,23 +17,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds instances by their host. It keeps hashes of the hosts for each row and block of an {@link ApplicationIndex}. A
+ * Finds instances by a name, such as their host or id. It keeps hashes of the names for each row and block of an {@link ApplicationIndex}. A
  * search brings the changed ones up to date, so registrations pay nothing for the index. Thread-safe.
  */
-final class HostIndex {
+final class InstanceIndex {
     private static final int ROW_BYTES = 400;
 
+    private final Function<LiveInstance, Stream<String>> namesOf;
     private final DerivedCache<Namespace, Map<Integer, Row>> indexes;
 
-    /** Each character is the hash of a host name or an IP address. */
+    /** Each character is the hash of a name. */
     private record Hashes(String text) implements BlockValues.Value {
-        static Hashes of(Stream<String> hosts) {
+        static Hashes of(Stream<String> names) {
             StringBuilder text = new StringBuilder();
-            hosts.forEach(host -> text.append((char) ((host.hashCode() * 0x9E3779B9) >>> 16)));
+            names.forEach(name -> text.append((char) ((name.hashCode() * 0x9E3779B9) >>> 16)));
             return new Hashes(text.toString());
         }
 
@@ -54,23 +56,39 @@ final class HostIndex {
 
     private record Row(WeakReference<Object> version, BlockValues<Hashes> blocks, Hashes all) {}
 
-    HostIndex(RegistryReader reader) {
+    private InstanceIndex(RegistryReader reader, Function<LiveInstance, Stream<String>> namesOf) {
+        this.namesOf = namesOf;
         indexes = reader.newCache((namespace, rows) -> rows.values().stream()
                 .mapToLong(row -> ROW_BYTES + row.blocks.bytes() + row.all.bytes())
                 .sum());
     }
 
-    /** See {@link OwnInstances#onHosts}. */
-    Stream<LiveInstance> find(Namespace namespace, ApplicationIndex applications, Set<String> hosts) {
-        return candidates(namespace, applications, hosts).stream()
-                .sorted(Comparator.comparing(Block::application))
-                .flatMap(block -> block.instances().stream())
-                .filter(instance -> hostsOf(instance).anyMatch(hosts::contains));
+    static InstanceIndex byHost(RegistryReader reader) {
+        return new InstanceIndex(reader, instance -> {
+            Placement placement = new StatementFields(instance.encoded()).hosts();
+            return Stream.of(placement.hostName(), placement.ipAddr());
+        });
     }
 
-    private List<Block> candidates(Namespace namespace, ApplicationIndex applications, Set<String> hosts) {
+    static InstanceIndex byId(RegistryReader reader) {
+        return new InstanceIndex(reader, instance -> Stream.of(instance.key().id()));
+    }
+
+    /** The instances with one of the names, sorted by application and id. */
+    Stream<LiveInstance> find(Namespace namespace, ApplicationIndex applications, Set<String> names) {
+        return candidates(namespace, applications, names).stream()
+                .sorted(Comparator.comparing(Block::application))
+                .flatMap(block -> block.instances().stream())
+                .filter(instance -> namesOf.apply(instance).anyMatch(names::contains));
+    }
+
+    private List<Block> candidates(Namespace namespace, ApplicationIndex applications, Set<String> names) {
+        // Callers choose the namespace, so an empty one gets no entry in the cache.
+        if (applications.size() == 0) {
+            return List.of();
+        }
         List<Block> found = new ArrayList<>();
-        int[] wanted = Hashes.of(hosts.stream()).text.chars().distinct().toArray();
+        int[] wanted = Hashes.of(names.stream()).text.chars().distinct().toArray();
         try {
             indexes.get(namespace, applications, grant -> updated(namespace, applications, grant))
                     .forEach((number, row) -> {
@@ -101,7 +119,7 @@ final class HostIndex {
                         blocks(applications.inRow(number)),
                         row == null ? null : row.blocks,
                         grant,
-                        block -> Hashes.of(block.instances().stream().flatMap(HostIndex::hostsOf)));
+                        block -> Hashes.of(block.instances().stream().flatMap(namesOf)));
                 Hashes all =
                         new Hashes(blocks.values().stream().map(Hashes::text).collect(Collectors.joining()));
                 grant.take(ROW_BYTES + all.bytes());
@@ -113,10 +131,5 @@ final class HostIndex {
 
     private static List<Block> blocks(List<ApplicationView> applications) {
         return applications.stream().flatMap(each -> each.blocks().stream()).toList();
-    }
-
-    private static Stream<String> hostsOf(LiveInstance instance) {
-        Placement placement = new StatementFields(instance.encoded()).hosts();
-        return Stream.of(placement.hostName(), placement.ipAddr());
     }
 }
