@@ -36,6 +36,13 @@ class RolloutHistoriesTest {
 
     private record Client(int node, int startedAt) {}
 
+    private void limitHoldsTo(Duration longest) {
+        SimSettings production = SimSettings.PRODUCTION;
+        story = Story.of(
+                3,
+                new SimSettings(Settings.with(production.replica(), "longestHold", longest), production.replicator()));
+    }
+
     private void start(String id, int node) {
         story.register(story.machine(node), up(id));
         clients.put(id, new Client(node, second));
@@ -116,6 +123,7 @@ class RolloutHistoriesTest {
 
     @Test
     void cutting_a_third_of_the_clients_off_evicts_none_and_costs_no_message() {
+        limitHoldsTo(Duration.ZERO);
         startOld(90);
         List<HandNetwork.Letter> claims =
                 story.network.hold(letter -> letter.kind() == Kind.CLAIM).letters();
@@ -134,6 +142,7 @@ class RolloutHistoriesTest {
 
     @Test
     void a_replacement_that_all_nodes_claim_counts_once() {
+        limitHoldsTo(Duration.ZERO);
         holdThirty();
 
         IntStream.range(0, 4).forEach(i -> start("new-" + i, i % 3));
@@ -220,18 +229,9 @@ class RolloutHistoriesTest {
         assertThat(held()).isEqualTo(9);
     }
 
-    private void limitHolds() {
-        SimSettings production = SimSettings.PRODUCTION;
-        story = Story.of(
-                3,
-                new SimSettings(
-                        Settings.with(production.replica(), "longestHold", Duration.ofMinutes(5)),
-                        production.replicator()));
-    }
-
     @Test
     void the_time_limit_keeps_an_application_of_which_all_nodes_hold_a_part() {
-        limitHolds();
+        limitHoldsTo(Duration.ofMinutes(5));
         holdThirty();
 
         live(1_200);
@@ -241,7 +241,7 @@ class RolloutHistoriesTest {
 
     @Test
     void the_time_limit_ends_the_holds_of_all_nodes_if_an_instance_renews_at_one() {
-        limitHolds();
+        limitHoldsTo(Duration.ofMinutes(5));
         start("survivor", 2);
         holdThirty();
 

@@ -47,13 +47,17 @@ class PlainReadsTest {
 
     @BeforeAll
     static void fill() {
+        fill(0);
+    }
+
+    private static void fill(int version) {
         for (int i = 0; i < INSTANCES; i++) {
             // Random metadata does not compress, so the answer exceeds the buffers of the sockets.
             String notes = new SplittableRandom(i)
                     .longs(500)
                     .mapToObj(Long::toHexString)
                     .collect(Collectors.joining());
-            node.register(LocalNode.instance("A", "i-" + i).withMetadata(Map.of("notes", notes)));
+            node.register(LocalNode.instance("A", "i-" + i).withMetadata(Map.of("notes", version + notes)));
         }
     }
 
@@ -111,7 +115,8 @@ class PlainReadsTest {
         String uncompressed = "GET /eureka/apps HTTP/1.1\r\nHost: h\r\nAccept: application/json\r\n\r\n";
         String refusal = "";
         for (int i = 0; i < 100 && refusal.isEmpty(); i++) {
-            node.put("/eureka/apps/A/i-1/metadata?turn=" + i).expect(200);
+            // Answers would share the memory of unchanged instances.
+            fill(i + 1);
             String head = slowly(uncompressed).read(true).head();
             refusal = head.startsWith("HTTP/1.1 200 ") ? "" : head;
         }
