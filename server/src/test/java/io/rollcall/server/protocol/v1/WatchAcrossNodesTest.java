@@ -63,7 +63,7 @@ class WatchAcrossNodesTest {
     WatchAcrossNodesTest(@TempDir Path folder) {
         // Self-preservation would keep the instances of an isolated node listed.
         cluster = new VirtualCluster(folder, 3)
-                .set("self-preservation.enabled=false", "remember=false", "sync.timeout=2s")
+                .set("self-preservation.enabled=false", "remember=false", "sync.timeout=2s", "proxies.restart-grace=0s")
                 .start();
     }
 
