@@ -238,15 +238,22 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
         assertThat(node.registry.size()).isEqualTo(11);
     }
 
-    /** The browser takes a name under localhost for this machine, and the node does not trust it. */
+    /** The browser takes a name under localhost for this machine. The node trusts only another port of that name. */
     @Test
     void a_refusal_is_explained_in_the_question_and_changes_nothing() {
-        open(node.url().replace("127.0.0.1", "registry.localhost") + "/#app=ORDERS");
+        try (LocalNode named =
+                LocalNode.with("browser.origins=http://registry.localhost").start()) {
+            named.register(onHost("ORDERS", "o-1", "host-1"));
+            open(named.url().replace("127.0.0.1", "registry.localhost") + "/#app=ORDERS");
 
-        press("Start maintenance");
+            press("Start maintenance");
 
-        read("dialog", "Pages from http://registry.localhost:", "browser.origins");
-        assertThat(status()).isEqualTo(InstanceStatus.UP);
+            read("dialog", "Pages from http://registry.localhost:", "browser.origins");
+            assertThat(named.json("/eureka/apps/ORDERS/o-1")
+                            .at("/instance/status")
+                            .asText())
+                    .isEqualTo("UP");
+        }
     }
 
     @ParameterizedTest

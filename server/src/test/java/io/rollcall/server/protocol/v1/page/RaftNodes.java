@@ -27,6 +27,7 @@ final class RaftNodes implements AutoCloseable {
                         "port=" + ports.get(NAMES.indexOf(name)),
                         "cluster-secret-file=" + RollcallProcess.secretFile(folder),
                         "peers=" + peers,
+                        "health.allow=loopback",
                         "data-dir=" + folder.resolve(name),
                         "raft.members=" + members))
                 .toList();
