@@ -215,14 +215,15 @@ class IneffectiveSettingsTest {
 
     @Test
     void a_node_does_not_begin_an_empty_directory_while_its_data_lies_beside_its_file() throws IOException {
+        // No other test has this name, so the working directory has no data of the node.
         Path beside =
-                Files.createDirectories(folder.resolve("rollcall-data/steered")).getParent();
+                Files.createDirectories(folder.resolve("rollcall-data/moved")).getParent();
 
-        assertThatThrownBy(() -> startWith("workers: 4"))
+        assertThatThrownBy(() -> startWith("workers: 4", "name=moved"))
                 .isInstanceOf(InvalidConfigException.class)
                 .hasMessageContainingAll(
                         beside + " beside", Path.of("rollcall-data").toAbsolutePath() + ",");
-        try (LocalNode node = startWith("data-dir: " + Keys.DATA_DIR_BESIDE_FILE)) {
+        try (LocalNode node = startWith("data-dir: " + Keys.DATA_DIR_BESIDE_FILE, "name=moved")) {
             assertThat(node.node.config().get(Keys.DATA_DIR)).isEqualTo(beside);
         }
     }

@@ -77,7 +77,7 @@ class MaintenanceResourceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"remember=auto, 120", "maintenance.delay=70s, 70"})
+    @CsvSource({"remember=false, 120", "maintenance.delay=70s, 70"})
     void a_longer_dns_ttl_replaces_only_the_default_delay(String setting, int seconds) {
         try (LocalNode node = new LocalNode("dns.port=0", "dns.ttl=2m", setting)) {
             assertThat(node.json(RULES).path("delaySeconds").asInt()).isEqualTo(seconds);
