@@ -8,12 +8,16 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Reads settings from environment variables that begin with {@code ROLLCALL_}. Rejects misspelled settings, and ignores
- * variables of other programs.
+ * Reads settings from environment variables that begin with {@code ROLLCALL_}. Rejects each unknown name, because no
+ * measure of similarity tells a misspelled setting from a variable of another program.
  */
 final class EnvironmentVariables {
     private static final String PREFIX = "ROLLCALL_";
     private static final String FILE = "ROLLCALL_CONFIG";
+
+    /** Variables of the start script and of Compose, and the usual names in users' scripts. */
+    private static final Pattern OF_SCRIPTS =
+            Pattern.compile(PREFIX + "(JAVA_OPTS|HEAP_PERCENT|USER|HOME|JAR|VERSION|TOKEN)");
 
     /** Variables that Kubernetes sets for each Service, and Docker for each link. */
     private static final Pattern SERVICE_LINK =
@@ -42,12 +46,14 @@ final class EnvironmentVariables {
                 links.add(variable);
             } else if (key != null) {
                 found.put(key.name(), RawValue.typed(text, "environment variable " + variable));
-            } else {
-                MisspelledVariables.hint(variable, table.names()).ifPresent(hint -> {
-                    throw new InvalidConfigException("environment variable " + variable + " sets nothing; " + hint
-                            + ". Rename the variable if it belongs to another program");
-                });
+            } else if (OF_SCRIPTS.matcher(variable).matches()) {
                 others.add(variable);
+            } else {
+                List<String> names = new ArrayList<>(keys.keySet());
+                names.add(FILE);
+                throw new InvalidConfigException("environment variable " + variable
+                        + " sets nothing; the nearest name is " + NearNames.closest(variable, names)
+                        + ", and rollcall help settings lists all. Rename or unset a variable of another program");
             }
         });
         warnOfServiceLinks(links, warnings);

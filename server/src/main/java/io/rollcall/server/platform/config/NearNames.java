@@ -8,7 +8,7 @@ import java.util.Optional;
 /** Suggests the name that a misspelled or shortened one probably means. */
 public final class NearNames {
     /** Names with more differences are not treated as misspellings. */
-    static final int MAX_DISTANCE = 2;
+    private static final int MAX_DISTANCE = 2;
 
     private NearNames() {}
 

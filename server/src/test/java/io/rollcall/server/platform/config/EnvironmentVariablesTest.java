@@ -49,7 +49,10 @@ class EnvironmentVariablesTest {
         "ROLLCALL_PEER,ROLLCALL_PEERS",
         "ROLLCALL_DATADIR,ROLLCALL_DATA_DIR",
         "ROLLCALL_CLUSTER_SECRETS_FILE,ROLLCALL_CLUSTER_SECRET_FILE",
-        "ROLLCALL_RAFT_NODES,ROLLCALL_RAFT_MEMBERS",
+        "ROLLCALL_CLUSTER_SECRET,ROLLCALL_CLUSTER_SECRET_FILE",
+        "ROLLCALL_CONFG,ROLLCALL_CONFIG",
+        "ROLLCALL_CONFIG_FILE,ROLLCALL_CONFIG",
+        "ROLLCALL_DATA_DIRECTORY,ROLLCALL_DATA_DIR",
         "ROLLCALL_LIMITS_DOCUMENT_SIZE,ROLLCALL_LIMITS_DOCUMENT_KIB",
         "ROLLCALL_SELF_PRESERVATION,ROLLCALL_SELF_PRESERVATION_ENABLED",
         "ROLLCALL_EUREKA_PEERS_PASSWORD,ROLLCALL_EUREKA_PEERS_DELAY",
@@ -59,7 +62,7 @@ class EnvironmentVariablesTest {
         assertThatThrownBy(() -> read(Map.of(variable, "x")))
                 .isInstanceOf(InvalidConfigException.class)
                 .hasMessageStartingWith(
-                        "environment variable " + variable + " sets nothing; " + meant + " is probably meant");
+                        "environment variable " + variable + " sets nothing; the nearest name is " + meant + ",");
     }
 
     private static Config resolve(String variable, String value) {
@@ -86,6 +89,8 @@ class EnvironmentVariablesTest {
         "ROLLCALL_REMOTES, west",
         "ROLLCALL_ISSUERS, kube=",
         "ROLLCALL_ISSUER, kube",
+        "ROLLCALL_RAFT_NODES, a",
+        "ROLLCALL_LOGINS, access",
         "ROLLCALL_CONSUL_ENABLED, maybe",
         "ROLLCALL_HTTP_CONTEXTPATH, /registry",
         "ROLLCALL_DATA_DIR, ${UNSET}/data"
@@ -157,6 +162,7 @@ class EnvironmentVariablesTest {
         "ROLLCALL_HEAP_PERCENT, 60",
         "ROLLCALL_JAVA_OPTS, -Xmx1g",
         "ROLLCALL_USER, 1000",
+        "ROLLCALL_HOME, /opt/rollcall",
         "ROLLCALL_TOKEN, secret"
     })
     void service_links_and_the_variables_of_the_scripts_change_no_setting(String variable, String value) {
