@@ -9,6 +9,7 @@ import io.rollcall.server.platform.release.Commit;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.Instances;
+import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,6 +47,9 @@ class CommandLineTest {
                 "sevre|unknown command 'sevre'; did you mean serve?|rollcall --help",
                 "raft stauts|unknown command 'stauts'; did you mean status?|rollcall raft --help",
                 "help setings|unknown command 'setings'; did you mean settings?|rollcall --help",
+                "drain --host web-2|unknown option '--host'|rollcall drain --help",
+                "undrain --host=web-2|unknown option '--host'|rollcall undrain --help",
+                "drain orders|Missing required parameter: 'ID'|rollcall drain --help",
                 "serve extra|unexpected argument 'extra'|rollcall serve --help",
                 "xyz|unknown command 'xyz'; rollcall|--help lists the commands and options",
                 "--port|--port|rollcall --help",
@@ -76,6 +80,41 @@ class CommandLineTest {
                 .expectFailure(2, "limits.queue: 'lots'", "file " + file, "1 to 100000");
     }
 
+    private void assertRefusedBeforeAndAtTheStart(String yaml, String words) throws IOException {
+        String file = Files.writeString(folder.resolve("rollcall.yaml"), yaml).toString();
+
+        CommandRun.of("config", "--config", file).expectFailure(2, words);
+        assertThat(CommandRun.of("doctor", "--config", file, "--port", "0")
+                        .expect(1)
+                        .out())
+                .contains(words);
+        CommandRun.of("serve", "--config", file, "--port", "0").expectFailure(2, words);
+    }
+
+    @Test
+    void config_and_doctor_refuse_an_empty_data_directory_while_the_data_lies_beside_the_file() throws IOException {
+        Files.createDirectories(folder.resolve("rollcall-data/moved"));
+
+        assertRefusedBeforeAndAtTheStart("name: moved", "beside its configuration file has data of this node");
+    }
+
+    @Test
+    void config_and_doctor_refuse_raft_members_with_logins_but_without_tls() throws IOException {
+        Path access = folder.resolve("access");
+        CommandRun.of("access", "add", "ops", "admin", "--file", access.toString())
+                .expect(0);
+
+        assertRefusedBeforeAndAtTheStart(
+                """
+                name: a
+                data-dir: %s
+                access.file: %s
+                raft.members: a@127.0.0.1:%d,b@127.0.0.1:%d
+                """
+                        .formatted(folder, access, Ports.free(), Ports.free()),
+                "through the Raft port, without a login");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"serve", "demo"})
     void a_port_that_is_taken_ends_with_2_and_one_line(String command) {
@@ -98,6 +137,12 @@ class CommandLineTest {
             // Either variable would end the start before the node tries its port.
             CommandRun.of(real, "demo", "--port", String.valueOf(other.port())).expectFailure(2, "cannot listen");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"drain, maintenance on --host", "undrain, maintenance off --host"})
+    void the_help_of_a_drain_names_the_command_for_a_host(String command, String other) {
+        assertThat(CommandRun.of(command, "--help").expect(0).out()).containsIgnoringWhitespaces(other);
     }
 
     @Test

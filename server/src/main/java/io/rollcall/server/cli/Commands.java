@@ -48,6 +48,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import picocli.CommandLine;
+import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
@@ -257,8 +258,14 @@ public final class Commands {
         }
         CommandLine command = wrong.getCommandLine();
         String problem = String.valueOf(wrong.getMessage()).lines().findFirst().orElse("");
-        if (wrong instanceof UnmatchedArgumentException unmatched) {
-            problem = unknown(unmatched.getUnmatched().get(0).replaceFirst("(?s)[=\\r\\n].*", ""), command);
+        // The parser reports a missing argument first, although an unknown option is often its cause.
+        List<String> unmatched = wrong instanceof UnmatchedArgumentException refused
+                ? refused.getUnmatched()
+                : command.getUnmatchedArguments().stream()
+                        .filter(typed -> wrong instanceof MissingParameterException && typed.startsWith("--"))
+                        .toList();
+        if (!unmatched.isEmpty()) {
+            problem = unknown(unmatched.get(0).replaceFirst("(?s)[=\\r\\n].*", ""), command);
         }
         return "rollcall: " + problem + (problem.endsWith("?") ? " " : "; ")
                 + command.getCommandSpec().qualifiedName() + " --help lists the commands and options";

@@ -111,7 +111,7 @@ public final class Node implements NodeContext, AutoCloseable {
      */
     public Node(Config config, Environment environment, List<Feature> features) {
         Features.validate(features, config);
-        new SettingsOnDisk(config).requireOwnData();
+        checkStorage(config);
         this.config = config;
         this.environment = environment;
         this.features = Features.on(features, config);
@@ -220,6 +220,16 @@ public final class Node implements NodeContext, AutoCloseable {
         List<Object> endpoints = new ArrayList<>(List.of(new ProblemMapper()));
         parts.forEach(part -> endpoints.addAll(part.routes()));
         server = http.mainServer(endpoints, core.watches()::end);
+    }
+
+    /**
+     * Checks the settings of the Raft store and the data directory, as the start does. Changes nothing.
+     *
+     * @throws InvalidConfigException if a node in this working directory would not start with them
+     */
+    public static void checkStorage(Config config) {
+        RaftConfig.settings(config);
+        new SettingsOnDisk(config).requireOwnData();
     }
 
     private void flushList() {

@@ -3,6 +3,7 @@ package io.rollcall.server.cli.doctor;
 import io.rollcall.client.tls.IdentityFiles;
 import io.rollcall.client.tls.UnusableFileException;
 import io.rollcall.server.feature.Finding;
+import io.rollcall.server.node.Node;
 import io.rollcall.server.node.RaftConfig;
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.access.AccessFile;
@@ -73,6 +74,7 @@ record FileCheck(Config config) implements Check {
     }
 
     private void checkDataDirectory(List<Finding> found) {
+        Node.checkStorage(config);
         boolean hasStore = RaftConfig.settings(config).isPresent();
         if (!hasStore && !config.get(Keys.REMEMBER)) {
             return;

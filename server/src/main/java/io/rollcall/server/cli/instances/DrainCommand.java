@@ -14,7 +14,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "drain",
         description =
-                "Takes an instance out of service, and ends when all watching clients know it. For deployments, use maintenance on.")
+                "Takes an instance out of service, and ends when all watching clients know it. For deployments, use maintenance on."
+                        + " For a host, use maintenance on --host.")
 public final class DrainCommand extends InstanceCommand {
     /** Longest wait of one request at the node. It leaves room below the time-out of the request. */
     private static final long MAX_REQUEST_SECONDS = 16;

@@ -12,7 +12,8 @@ import picocli.CommandLine.Command;
 @Command(
         name = "undrain",
         description =
-                "Ends the drain of an instance. It gets the status that it reports itself, and a standby gets its override up again.")
+                "Ends the drain of an instance. It gets the status that it reports itself, and a standby gets its override up again."
+                        + " For a host, use maintenance off --host.")
 public final class UndrainCommand extends InstanceCommand {
     @Override
     public int run(Console console) {

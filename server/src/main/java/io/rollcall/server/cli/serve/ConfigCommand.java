@@ -2,6 +2,7 @@ package io.rollcall.server.cli.serve;
 
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.JsonOption;
+import io.rollcall.server.node.Node;
 import io.rollcall.server.platform.config.Config;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -18,6 +19,7 @@ public final class ConfigCommand extends SettingsCommand {
     @Override
     public int run(Console console) {
         Config config = settings(console).config();
+        Node.checkStorage(config);
         if (json.isWanted()) {
             Map<String, Shown> document = new LinkedHashMap<>();
             config.keys()
