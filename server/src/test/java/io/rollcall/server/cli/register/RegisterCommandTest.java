@@ -86,6 +86,7 @@ class RegisterCommandTest {
                 "-cp",
                 System.getProperty("java.class.path"),
                 "io.rollcall.server.Main",
+                "--remember=false",
                 "--port",
                 "" + port
             };

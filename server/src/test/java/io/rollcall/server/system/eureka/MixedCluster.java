@@ -54,6 +54,7 @@ final class MixedCluster implements AutoCloseable {
         return new RollcallProcess("ours-" + number, own.getHost(), own.getPort())
                 .with(
                         "name=ours-" + number,
+                        "data-dir=" + folder.resolve("data"),
                         "peers=http://" + places.get(2).getAuthority() + ",http://"
                                 + places.get(3).getAuthority(),
                         "cluster-secret-file=" + RollcallProcess.secretFile(folder),
