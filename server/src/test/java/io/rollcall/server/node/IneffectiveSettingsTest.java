@@ -105,13 +105,27 @@ class IneffectiveSettingsTest {
     }
 
     @Test
-    void no_line_permits_a_special_address() {
+    void a_loopback_target_that_was_registered_from_loopback_gets_the_line_with_loopback() {
         try (LocalNode node = new LocalNode("health.enabled=true", "health.allow=registrar")) {
             assertThat(register(node, "--host", "127.0.0.1", "--metadata", "rollcall.check=tcp")
                             .err())
+                    .contains("without a proxy", "health.allow: registrar, loopback");
+            node.restore(checked("DB", "127.0.0.1").withMoreMetadata(Map.of("rollcall.registered-from", "127.0.0.1")));
+            node.pass(Duration.ofSeconds(1));
+
+            assertEverywhere(node, "health_check", "health.allow: registrar, loopback");
+        }
+    }
+
+    @Test
+    void no_line_permits_loopback_for_another_machine() {
+        try (LocalNode node = new LocalNode("health.enabled=true", "health.allow=registrar")) {
+            Instance remote =
+                    checked("DB", "127.0.0.1").withMoreMetadata(Map.of("rollcall.registered-from", "192.0.2.9"));
+            assertThat(node.entries.checkRefusal(null, remote).join().orElseThrow())
                     .contains("could not run", "Register another address")
                     .doesNotContain("health.allow:");
-            node.restore(checked("DB", "127.0.0.1"));
+            node.restore(remote);
             node.pass(Duration.ofSeconds(1));
 
             assertEverywhere(node, "health_check", "Register each entry again");

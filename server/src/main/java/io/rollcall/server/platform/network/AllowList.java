@@ -125,10 +125,16 @@ public record AllowList(List<Entry> entries) {
 
     /**
      * Returns the entry that permits exactly one target. Empty for a special address, because a node must not advise
-     * its operator to open its own loopback or a cloud's metadata service.
+     * its operator to open its own loopback or a cloud's metadata service to other machines. A loopback target that was
+     * registered from loopback gets the word {@code loopback}.
      */
-    public static Optional<String> entryFor(InetAddress target, int port) {
+    public static Optional<String> entryFor(InetAddress target, int port, @Nullable InetAddress registrar) {
         InetAddress address = IpLiteral.plain(target);
+        if (address.isLoopbackAddress()
+                && registrar != null
+                && IpLiteral.plain(registrar).isLoopbackAddress()) {
+            return Optional.of("loopback");
+        }
         return SpecialAddresses.of(address).isEmpty()
                 ? Optional.of(IpLiteral.withPort(address, port))
                 : Optional.empty();

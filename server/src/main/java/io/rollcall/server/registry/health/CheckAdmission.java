@@ -80,7 +80,9 @@ public final class CheckAdmission {
                 + problems.get(0).why() + ". "
                 + (permit == null
                         ? "Register another address, or see docs/persistent-entries.md#permitted-targets"
-                        : "To permit it, give every node this setting: "
+                        : (permit.equals("loopback")
+                                        ? "On one machine without a proxy, set "
+                                        : "To permit it, give every node this setting: ")
                                 + settings.allowed().lineWith(List.of(permit))));
     }
 

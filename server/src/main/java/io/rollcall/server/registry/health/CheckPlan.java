@@ -44,7 +44,7 @@ public sealed interface CheckPlan {
             }
             return allowed.refusal(target, port, registrar)
                     .map(why -> new CheckProblem(
-                            why, AllowList.entryFor(target, port).orElse(null), false))
+                            why, AllowList.entryFor(target, port, registrar).orElse(null), false))
                     .orElse(null);
         }
 
