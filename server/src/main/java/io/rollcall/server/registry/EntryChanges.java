@@ -33,7 +33,9 @@ record EntryChanges(Replica replica, EntryProposals proposals, InstanceHistory h
     @Nullable
     StoredEntry apply(Change change, @Nullable StoredEntry before, Caller caller) {
         if (change instanceof Change.Restore restore) {
-            return new StoredEntry(ConsistencyRules.restored(restore.instance()), restore.override());
+            Instance saved = ConsistencyRules.restored(restore.instance());
+            return new StoredEntry(
+                    before == null ? saved : RegistrarMarks.restoredOver(before.instance(), saved), restore.override());
         }
         if (before != null) {
             return StoredEntry.of(changed(change, before.state(), caller));

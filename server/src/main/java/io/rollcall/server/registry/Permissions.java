@@ -142,18 +142,20 @@ public final class Permissions {
 
     /** Explains why only an operator may change an application; empty if that does not concern this caller. */
     public Optional<String> whyReserved(Caller caller, StoredName application) {
-        Identity identity = caller.identity();
-        if (identity == null
-                || caller.isEurekaServer()
-                || !ofOperators.contains(application.text())
-                || identity.has(Role.OPERATE, application.namespace())) {
+        if (!ofOperators.contains(application.text()) || !isBoundByEntries(caller, application.namespace())) {
             return Optional.empty();
         }
         return Optional.of("an operator has stored an entry of " + application.shown()
                 + ", so changing that application or using its name as a virtual address needs the role operate");
     }
 
-    private static boolean hasSameAddresses(@Nullable LiveInstance present, Instance incoming) {
+    /** Whether the entries of operators limit what a caller may change in a namespace. */
+    static boolean isBoundByEntries(Caller caller, Namespace namespace) {
+        Identity identity = caller.identity();
+        return identity != null && !caller.isEurekaServer() && !identity.has(Role.OPERATE, namespace);
+    }
+
+    static boolean hasSameAddresses(@Nullable LiveInstance present, Instance incoming) {
         Function<Instance, List<?>> addresses =
                 each -> List.of(each.vips(), each.hostName(), each.ipAddr(), each.port(), each.securePort());
         return present != null && addresses.apply(present.encoded().instance()).equals(addresses.apply(incoming));

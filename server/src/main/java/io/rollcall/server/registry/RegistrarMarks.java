@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** The metadata that says who has stored a persistent entry. Rights and the permitted targets depend on it. */
-final class RegistrarMarks {
+public final class RegistrarMarks {
     private static final Set<String> NAMES = Set.of(CheckSpec.REGISTERED_FROM, CheckSpec.REGISTERED_BY);
 
     private RegistrarMarks() {}
@@ -32,6 +32,14 @@ final class RegistrarMarks {
             }
         }
         return ConsistencyRules.restored(Marks.without(instance, NAMES)).withMoreMetadata(marks);
+    }
+
+    /** Returns a backup's instance with the operator's mark of the entry that it replaces, unless it has its own. */
+    public static Instance restoredOver(Instance stored, Instance saved) {
+        String mark = stored.metadata().get(CheckSpec.REGISTERED_BY);
+        return mark == null || saved.metadata().containsKey(CheckSpec.REGISTERED_BY)
+                ? saved
+                : saved.withMoreMetadata(Map.of(CheckSpec.REGISTERED_BY, mark));
     }
 
     /** Returns the persistent form of an instance, with the registrar and the default check of the stored one. */

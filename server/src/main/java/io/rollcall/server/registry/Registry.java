@@ -1,5 +1,6 @@
 package io.rollcall.server.registry;
 
+import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.InvalidInstanceException;
@@ -157,7 +158,14 @@ public final class Registry {
                     caller.author());
             return new Outcome.Refused(Outcome.Reason.WRONG_MODE, IS_PERSISTENT);
         }
-        return addresses.register(register, caller, () -> ephemeral.apply(register, caller));
+        Instance instance = register.incoming().instance();
+        boolean takesNames = Permissions.isBoundByEntries(caller, Namespace.of(key))
+                && !Permissions.hasSameAddresses(replica.get(key), instance);
+        Outcome outcome = addresses.register(register, caller, () -> ephemeral.apply(register, caller));
+        if (takesNames && outcome.isSuccess()) {
+            entries.admitted(instance, history.now(), replica);
+        }
+        return outcome;
     }
 
     /** A Eureka server holds leases, so its instances are ephemeral. Its change of a persistent id has no effect. */

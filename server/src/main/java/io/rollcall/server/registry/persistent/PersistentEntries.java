@@ -15,6 +15,7 @@ import io.rollcall.replication.record.NamespaceBytes;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.PersistentKeys;
+import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.replication.replica.status.DrainedHosts;
 import io.rollcall.replication.replica.values.Marks;
 import io.rollcall.server.platform.config.checks.CheckSpec;
@@ -47,6 +48,7 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
     /** The number of entries that an operator has stored, by stored application name. */
     private final Map<String, Integer> ofOperators = new ConcurrentHashMap<>();
 
+    private final LateInstances late = new LateInstances();
     private final NamespaceBytes bytes = new NamespaceBytes();
     private final ViewPublisher view;
     private final Loop loop;
@@ -64,7 +66,8 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
             PersistentStore store,
             CheckScheduler checks,
             BarrierQueue duplicates,
-            BarrierQueue removedVerdicts) {}
+            BarrierQueue removedVerdicts,
+            BarrierQueue lateInstances) {}
 
     /** @param loop runs work that must not run under the caller's lock */
     public PersistentEntries(ViewPublisher view, Loop loop, InstanceHistory history) {
@@ -85,7 +88,8 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
                 store,
                 checks,
                 new BarrierQueue(store, loop, this::hasDuplicate, replica.entryKeys()::supersede),
-                new BarrierQueue(store, loop, this::showsRemovedVerdict, this::showStoredVerdict));
+                new BarrierQueue(store, loop, this::showsRemovedVerdict, this::showStoredVerdict),
+                new BarrierQueue(store, loop, this::isLate, this::cancelLate));
         store.listen(this);
     }
 
@@ -271,6 +275,30 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
         return isPersistent(key) && (replica.has(key) || replica.entryKeys().hasLeftovers(key));
     }
 
+    /**
+     * Records that a login without the role operate has given an ephemeral instance its addresses. The instance is
+     * cancelled if the log later shows that an operator's entry had reserved one of its names by then.
+     */
+    public void admitted(Instance instance, long atMillis, Replica replica) {
+        late.admitted(instance.key(), atMillis);
+        late.forgetEnded(replica.size(), replica::has);
+        Joined parts = joined;
+        // The entry may have arrived since the caller's rights were checked.
+        if (parts != null && late.isLate(instance)) {
+            parts.lateInstances.addIfDue(instance.key());
+        }
+    }
+
+    private boolean isLate(InstanceKey key) {
+        LiveInstance live = isPersistent(key) ? null : joined().replica.get(key);
+        return live != null && late.isLate(live.encoded().instance());
+    }
+
+    private void cancelLate(InstanceKey key) {
+        Replica replica = joined().replica;
+        replica.onBehalfOf(() -> "the rule for an operator's entries", () -> replica.cancel(key, RequestOrigin.CLIENT));
+    }
+
     // Changes from the log
 
     @Override
@@ -327,7 +355,15 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
     private void count(@Nullable PersistentEntry entry, int change) {
         if (entry != null
                 && Marks.find(entry.encoded(), CheckSpec.REGISTERED_BY).isPresent()) {
-            ofOperators.merge(entry.key().app(), change, (old, more) -> old + more == 0 ? null : old + more);
+            String application = entry.key().app();
+            if (ofOperators.merge(application, change, (old, more) -> old + more == 0 ? null : old + more) == null) {
+                late.released(application);
+            } else if (change > 0) {
+                // Not the time of the first registration, because an entry can get its mark later.
+                late.reserved(application, entry.updatedAt())
+                        .forEach(
+                                key -> loop.execute(() -> joined().lateInstances.addIfDue(key)));
+            }
         }
     }
 

@@ -8,6 +8,7 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Registration;
 import io.rollcall.client.model.Vips;
+import io.rollcall.raft.entry.Batch;
 import io.rollcall.replication.lease.ImportMark;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.access.Identity;
@@ -21,6 +22,7 @@ import io.rollcall.testkit.InstanceBody;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -117,6 +119,50 @@ class OperatorEntriesTest {
     }
 
     @Test
+    void a_node_that_lacked_the_entry_cancels_only_what_clients_added_after_it(@TempDir Path folder) {
+        AccessList logins = new AccessList(folder).add("ops", "admin").add("clients", "register=*");
+        List<Batch> log = new ArrayList<>();
+        MemoryStore behind = new MemoryStore("behind", node.time, log);
+        behind.simulate(MemoryStore.Fault.NO_QUORUM);
+        Instance first = LocalNode.instance("DB", "first");
+        Instance ofOperator = LocalNode.instance("DB", "of-operator");
+        Instance other = LocalNode.instance("SHOP", "other");
+        Instance beside = LocalNode.instance("DB", "beside");
+        Instance alias = LocalNode.instance("SHOP", "alias").withVips(new Vips("shop,db", null));
+        try (LocalNode storing = LocalNode.with()
+                        .on(node.time)
+                        .store(new MemoryStore("storing", node.time, log))
+                        .start();
+                LocalNode lagging = LocalNode.with(logins.settings())
+                        .on(node.time)
+                        .store(behind)
+                        .start()) {
+            register(lagging, "register=*", first);
+            node.pass(Duration.ofSeconds(1));
+            storing.restore(DB.withMetadata(Map.of(BY, "operator")));
+            node.pass(Duration.ofSeconds(1));
+            register(lagging, "admin", ofOperator);
+            for (Instance each : List.of(first.withStatus(InstanceStatus.DOWN), other, beside, alias)) {
+                register(lagging, "register=*", each);
+            }
+
+            behind.simulate(MemoryStore.Fault.NONE);
+            behind.barrier().join();
+            node.pass(Duration.ofSeconds(1));
+
+            assertThat(List.of(first, ofOperator, other, beside, alias))
+                    .filteredOn(each -> lagging.find(each.app(), each.key().id()) != null)
+                    .containsExactly(first, ofOperator, other);
+        }
+    }
+
+    private static void register(LocalNode at, String role, Instance instance) {
+        Change change = new Change.Register(new RegisteredInstance(instance, Registration.NONE), Mode.EPHEMERAL);
+        Caller caller = Caller.client(Caller.HTTP, Identity.parse("login", role), InetAddress.getLoopbackAddress());
+        assertThat(at.registry.apply(change, caller).isSuccess()).isTrue();
+    }
+
+    @Test
     void only_the_role_of_the_writer_decides_the_mark() {
         put("clients", DB.withMetadata(Map.of(BY, "operator")), false).expect(200);
         assertThat(stored(DB.key())).doesNotContainKey(BY);
@@ -140,6 +186,16 @@ class OperatorEntriesTest {
 
         assertThat(stored(DB.key())).doesNotContainKey(BY);
         send("clients", "DELETE " + ENTRY, "").expect(200);
+    }
+
+    @Test
+    void a_restore_of_a_backup_without_the_mark_keeps_the_protection() {
+        put("ops", DB, false).expect(200);
+
+        node.restore(DB.withMetadata(Map.of("version", "old")));
+
+        assertThat(stored(DB.key())).containsEntry("version", "old").containsEntry(BY, "operator");
+        send("clients", "DELETE " + ENTRY, "").expect(403);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.v1.backup;
 
+import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.wire.EncodedInstance;
@@ -11,6 +12,7 @@ import io.rollcall.server.registry.Change;
 import io.rollcall.server.registry.ConsistencyRules;
 import io.rollcall.server.registry.Outcome;
 import io.rollcall.server.registry.Precondition;
+import io.rollcall.server.registry.RegistrarMarks;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.persistent.StoredEntry;
 import java.util.ArrayList;
@@ -71,8 +73,10 @@ public record EntryRestorer(Registry registry, Caller caller) {
     }
 
     private CompletableFuture<Outcome> restore(BackupEntry entry) {
-        StoredEntry saved = new StoredEntry(ConsistencyRules.restored(entry.instance()), entry.override());
         PersistentEntry now = registry.entry(entry.key());
+        Instance instance = ConsistencyRules.restored(entry.instance());
+        StoredEntry saved = new StoredEntry(
+                now == null ? instance : RegistrarMarks.restoredOver(now.instance(), instance), entry.override());
         long replaced = entry.version();
         // A request that is repeated after a time-out sends only the rest to the log.
         if (now != null && isStored(saved, now)) {
