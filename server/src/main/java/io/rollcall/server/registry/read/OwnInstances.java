@@ -18,9 +18,9 @@ import java.util.stream.Stream;
  */
 public final class OwnInstances {
     private final ViewPublisher publisher;
-    private final InstanceIndex hosts;
+    private final InstanceFinder hosts;
 
-    OwnInstances(ViewPublisher publisher, InstanceIndex hosts) {
+    OwnInstances(ViewPublisher publisher, InstanceFinder hosts) {
         this.publisher = publisher;
         this.hosts = hosts;
     }

@@ -35,8 +35,8 @@ public final class RegistryReader {
     private final ViewPins pins;
     private final OwnInstances own;
     private final BlockCache blockForms = new BlockCache();
-    private final InstanceIndex listedIds;
-    private final InstanceIndex ownIds;
+    private final InstanceFinder listedIds;
+    private final InstanceFinder ownIds;
     private final EurekaLists eureka;
     private final HeapBudget budget;
     private final long cacheBytes;
@@ -53,9 +53,9 @@ public final class RegistryReader {
         this.budget = publisher.budget();
         this.cacheBytes = cacheBytes;
         this.pins = new ViewPins(publisher, views);
-        this.own = new OwnInstances(publisher, InstanceIndex.byHost(this));
-        this.listedIds = InstanceIndex.byId(this);
-        this.ownIds = InstanceIndex.byId(this);
+        this.own = new OwnInstances(publisher, InstanceFinder.byHost(this));
+        this.listedIds = InstanceFinder.byId(this);
+        this.ownIds = InstanceFinder.byId(this);
         InstanceJson instances = new InstanceJson(renewedAtMillis, views::hasEurekaPeers);
         VipIndex vips = new VipIndex(newCache((namespace, index) -> index.bytes()));
         this.eureka = new EurekaLists(publisher, views, instances, pins, vips, cacheBytes);

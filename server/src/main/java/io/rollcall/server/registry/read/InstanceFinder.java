@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * Finds instances by a name, such as their host or id. It keeps hashes of the names for each row and block of an {@link ApplicationIndex}. A
  * search brings the changed ones up to date, so registrations pay nothing for the index. Thread-safe.
  */
-final class InstanceIndex {
+final class InstanceFinder {
     private static final int ROW_BYTES = 400;
 
     private final Function<LiveInstance, Stream<String>> namesOf;
@@ -56,22 +56,22 @@ final class InstanceIndex {
 
     private record Row(WeakReference<Object> version, BlockValues<Hashes> blocks, Hashes all) {}
 
-    private InstanceIndex(RegistryReader reader, Function<LiveInstance, Stream<String>> namesOf) {
+    private InstanceFinder(RegistryReader reader, Function<LiveInstance, Stream<String>> namesOf) {
         this.namesOf = namesOf;
         indexes = reader.newCache((namespace, rows) -> rows.values().stream()
                 .mapToLong(row -> ROW_BYTES + row.blocks.bytes() + row.all.bytes())
                 .sum());
     }
 
-    static InstanceIndex byHost(RegistryReader reader) {
-        return new InstanceIndex(reader, instance -> {
+    static InstanceFinder byHost(RegistryReader reader) {
+        return new InstanceFinder(reader, instance -> {
             Placement placement = new StatementFields(instance.encoded()).hosts();
             return Stream.of(placement.hostName(), placement.ipAddr());
         });
     }
 
-    static InstanceIndex byId(RegistryReader reader) {
-        return new InstanceIndex(reader, instance -> Stream.of(instance.key().id()));
+    static InstanceFinder byId(RegistryReader reader) {
+        return new InstanceFinder(reader, instance -> Stream.of(instance.key().id()));
     }
 
     /** The instances with one of the names, sorted by application and id. */

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** In these tests, the instance ID has the host name host-ID, and all have the same IP address. */
-class InstanceIndexTest {
+class InstanceFinderTest {
     private final ViewPublisher publisher = ViewFixtures.publisher();
     private final RegistryReader reader = ViewFixtures.reader(publisher);
 
