@@ -148,6 +148,8 @@ public final class AccessFilter extends BaseFilter {
     }
 
     private NextAction check(FilterChainContext context, HttpRequestPacket request, String header, long began) {
+        // Before the check is queued, so that a stall of this thread counts as a part of the wait.
+        onWait.accept(request);
         CompletableFuture<Verdict> check =
                 access.credentials().check(header, ClientAddress.orLoopback(context.getConnection()));
         return await(context, request, check, began);
