@@ -254,9 +254,9 @@ public final class Replica {
         parts.notifier.setListener(listener);
     }
 
-    /** Sets the listeners for what happens to single instances, whoever causes it. */
-    public synchronized void onInstanceEvent(InstanceEventListener... listeners) {
-        state.events().setListeners(listeners);
+    /** Adds a listener for what happens to single instances, whoever causes it. Listeners run in that order. */
+    public synchronized void onInstanceEvent(InstanceEventListener listener) {
+        state.events().addListener(listener);
     }
 
     // Reads

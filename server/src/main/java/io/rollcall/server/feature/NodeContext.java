@@ -6,7 +6,7 @@ import io.rollcall.server.cluster.ClusterReport;
 import io.rollcall.server.cluster.OwnStanding;
 import io.rollcall.server.cluster.Peers;
 import io.rollcall.server.cluster.ReceiptRelay;
-import io.rollcall.server.cluster.drains.ClusterDrains;
+import io.rollcall.server.cluster.drains.MaintenanceParts;
 import io.rollcall.server.cluster.settings.IneffectiveSetting;
 import io.rollcall.server.cluster.settings.SharedValue;
 import io.rollcall.server.platform.Environment;
@@ -54,9 +54,7 @@ public interface NodeContext extends NodeState {
         return core().reader();
     }
 
-    default Verdicts verdicts() {
-        return core().verdicts();
-    }
+    Verdicts verdicts();
 
     default HeapBudget budget() {
         return core().budget();
@@ -69,7 +67,7 @@ public interface NodeContext extends NodeState {
 
     CrashDetector crashes();
 
-    ClusterDrains drains();
+    MaintenanceParts maintenance();
 
     /** Runs the saves of the node's files, and lists those that have failed. */
     UnsavedFiles unsavedFiles();

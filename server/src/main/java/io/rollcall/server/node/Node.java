@@ -15,6 +15,7 @@ import io.rollcall.server.cluster.Peers;
 import io.rollcall.server.cluster.ReceiptRelay;
 import io.rollcall.server.cluster.StartSequence;
 import io.rollcall.server.cluster.drains.ClusterDrains;
+import io.rollcall.server.cluster.drains.MaintenanceParts;
 import io.rollcall.server.cluster.settings.IneffectiveSetting;
 import io.rollcall.server.cluster.settings.SharedValue;
 import io.rollcall.server.feature.Feature;
@@ -40,16 +41,21 @@ import io.rollcall.server.platform.http.route.Route;
 import io.rollcall.server.platform.http.workers.Workers;
 import io.rollcall.server.platform.issuers.Issuers;
 import io.rollcall.server.platform.measurement.MetricPage;
+import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.platform.tls.CertificateWarnings;
 import io.rollcall.server.platform.tls.TlsFiles;
 import io.rollcall.server.platform.tls.TlsReport;
 import io.rollcall.server.registry.EurekaPeerRequests.Sender;
 import io.rollcall.server.registry.RegistryCore;
+import io.rollcall.server.registry.crashes.ClientRequests;
 import io.rollcall.server.registry.crashes.CrashDetector;
 import io.rollcall.server.registry.crashes.PortFile;
+import io.rollcall.server.registry.drains.LastingDrains;
 import io.rollcall.server.registry.read.IdleRecompressor;
 import io.rollcall.server.registry.restart.RestartGrace;
+import io.rollcall.server.registry.verdict.OutagePolicy;
 import io.rollcall.server.registry.verdict.VerdictUpdates;
+import io.rollcall.server.registry.verdict.Verdicts;
 import io.rollcall.server.registry.watch.DeliveryTracker;
 import io.rollcall.server.registry.watch.WatchHub;
 import java.io.IOException;
@@ -95,6 +101,8 @@ public final class Node implements NodeContext, AutoCloseable {
     private final ClusterHolds holds;
     private final CrashDetector crashes;
     private final ClusterDrains drains;
+    private final MaintenanceParts maintenance;
+    private final Verdicts verdicts;
 
     private final StartSequence sequence;
     private final Restart restart;
@@ -131,6 +139,12 @@ public final class Node implements NodeContext, AutoCloseable {
                         environment.heapBytes()),
                 this::trusts,
                 this::mayBeRead);
+        verdicts =
+                new Verdicts(core.publisher(), core.views(), core.pods(), environment.wall(), OutagePolicy.of(config));
+        verdicts.follow(core.replica());
+        ClientRequests requests = new ClientRequests(core.replica(), core.budget(), environment::nanos);
+        core.replica().onInstanceEvent(requests);
+        core.registry().onRequest(requests);
         pauses = new Pauses(environment::nanos);
         clock = new NodeClock(clockLoop, core.replica().expiry(), pauses, this::check);
         standing = new OwnStanding(core::announce);
@@ -192,14 +206,11 @@ public final class Node implements NodeContext, AutoCloseable {
                         ? Optional.of(new HoldFile(config.nodeFile("holds"), listLoop, this::flushList, unsaved))
                         : Optional.empty());
         crashes = new CrashDetector(
-                config,
-                environment,
-                core.replica(),
-                core.registry().requests(),
-                core.registry().history(),
-                core.reader()::holds,
-                pauses);
-        drains = new ClusterDrains(core.registry(), config, environment, this::peers, unsaved);
+                config, environment, core.replica(), requests, core.registry().history(), core.reader()::holds, pauses);
+        LastingDrains rules = new LastingDrains(core.budget().heapBytes(), core::applyRules);
+        core.budget().report(Share.REGISTRY, rules::bytes);
+        drains = new ClusterDrains(core.registry(), rules, config, environment, this::peers, unsaved);
+        maintenance = new MaintenanceParts(core, rules, drains, this::peers, deliveries, config, environment);
         parts = this.features.stream().map(feature -> feature.open(this)).toList();
         peers = parts.stream()
                 .flatMap(part -> part.peers().stream())
@@ -279,11 +290,8 @@ public final class Node implements NodeContext, AutoCloseable {
     }
 
     private void runStartSequence() {
-        VerdictUpdates updates = core.verdicts()
-                .start(
-                        this::isSynchronized,
-                        standing::mayBeCutOff,
-                        core.replica().expiry()::hasSilentNode);
+        VerdictUpdates updates = verdicts.start(
+                this::isSynchronized, standing::mayBeCutOff, core.replica().expiry()::hasSilentNode);
         new ClusterVerdicts(updates, peers.questions(), config).follow(holds, sequence);
         holds.start(sequence);
         drains.addTo(sequence);
@@ -420,8 +428,13 @@ public final class Node implements NodeContext, AutoCloseable {
     }
 
     @Override
-    public ClusterDrains drains() {
-        return drains;
+    public Verdicts verdicts() {
+        return verdicts;
+    }
+
+    @Override
+    public MaintenanceParts maintenance() {
+        return maintenance;
     }
 
     @Override

@@ -14,7 +14,6 @@ import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.replication.replica.status.InstanceState;
 import io.rollcall.replication.replica.values.ValueEdit;
 import io.rollcall.server.platform.config.checks.CheckMetadata;
-import io.rollcall.server.registry.crashes.ClientRequests;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +21,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Applies changes to the ephemeral instances of this node's replica. Thread-safe. */
-record EphemeralOperations(Replica replica, LateWriteGuard lateWrites, ClientRequests requests) {
+record EphemeralOperations(Replica replica, LateWriteGuard lateWrites, Supplier<RequestListener> requests) {
 
     Outcome apply(Change change, Caller caller) {
         Outcome outcome = write(change, caller);
@@ -32,7 +31,7 @@ record EphemeralOperations(Replica replica, LateWriteGuard lateWrites, ClientReq
                 && register.kind() != RegistrationKind.AMENDMENT
                 && !ImportMark.isOn(register.incoming())) {
             long dirty = register.incoming().instance().lastDirtyTimestamp();
-            requests.registered(register.key(), dirty, caller.address(), caller.connection());
+            requests.get().registered(register.key(), dirty, caller.address(), caller.connection());
         }
         return outcome;
     }

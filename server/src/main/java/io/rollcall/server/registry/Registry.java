@@ -15,9 +15,6 @@ import io.rollcall.replication.replica.values.OperatorValue;
 import io.rollcall.replication.replica.values.Overlay;
 import io.rollcall.replication.replica.values.ValueEdit;
 import io.rollcall.server.platform.memory.HeapBudget;
-import io.rollcall.server.registry.crashes.ClientRequests;
-import io.rollcall.server.registry.drains.LastingDrain;
-import io.rollcall.server.registry.drains.LastingDrains;
 import io.rollcall.server.registry.health.CheckState;
 import io.rollcall.server.registry.history.EventType;
 import io.rollcall.server.registry.history.InstanceHistory;
@@ -52,11 +49,10 @@ public final class Registry {
     private final EurekaPeerRequests eurekaPeers;
     private final InstanceHistory history;
     private final AddressGuard addresses;
-    private final ClientRequests requests;
     private final HeapBudget budget;
-    private final LastingDrains lastingDrains;
 
     private volatile boolean hasEurekaPeers;
+    private volatile RequestListener requests = RequestListener.NONE;
 
     public Registry(
             Replica replica,
@@ -65,18 +61,14 @@ public final class Registry {
             Predicate<EurekaPeerRequests.Sender> trust,
             InstanceHistory history,
             AddressGuard addresses,
-            ClientRequests requests,
-            LastingDrains lastingDrains,
             HeapBudget budget) {
-        this.requests = requests;
         this.addresses = addresses;
         this.budget = budget;
-        this.lastingDrains = lastingDrains;
         this.replica = replica;
         this.entries = entries;
         this.rules = rules;
         this.permissions = new Permissions(new KeepAliveRule(replica, rules), entries.applicationsOfOperators());
-        this.ephemeral = new EphemeralOperations(replica, lateWrites, requests);
+        this.ephemeral = new EphemeralOperations(replica, lateWrites, this::requests);
         this.persistent = new PersistentOperations(
                 replica, entries, new EntryChanges(replica, entries.proposals(), history), lateWrites, permissions);
         this.eurekaPeers = new EurekaPeerRequests(trust);
@@ -333,16 +325,6 @@ public final class Registry {
         hasEurekaPeers = hasPeers;
     }
 
-    public LastingDrains lastingDrains() {
-        return lastingDrains;
-    }
-
-    /** The maintenance rules that cover an instance of this cluster. */
-    public List<LastingDrain> rulesCovering(LiveInstance shown) {
-        LiveInstance registered = shown.isHostDrained() ? registered(shown.key()) : null;
-        return registered == null ? List.of() : lastingDrains.active().covering(registered);
-    }
-
     public LateWriteGuard lateWrites() {
         return lateWrites;
     }
@@ -363,8 +345,13 @@ public final class Registry {
         return addresses;
     }
 
-    public ClientRequests requests() {
+    public RequestListener requests() {
         return requests;
+    }
+
+    /** Sets the only listener. */
+    public void onRequest(RequestListener listener) {
+        requests = listener;
     }
 
     public HeapBudget budget() {

@@ -7,14 +7,14 @@ import io.rollcall.replication.record.DigestKey;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.ReplicaSettings;
+import io.rollcall.replication.replica.status.DrainedHosts;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.registry.EurekaPeerRequests.Sender;
 import io.rollcall.server.registry.compose.ComposedViews;
-import io.rollcall.server.registry.crashes.ClientRequests;
-import io.rollcall.server.registry.drains.LastingDrains;
+import io.rollcall.server.registry.drains.RuleTarget;
 import io.rollcall.server.registry.history.InstanceHistory;
 import io.rollcall.server.registry.history.LossLog;
 import io.rollcall.server.registry.history.PodHistory;
@@ -23,8 +23,6 @@ import io.rollcall.server.registry.history.ReplicaHistory;
 import io.rollcall.server.registry.persistent.PersistentEntries;
 import io.rollcall.server.registry.pods.JoinedPods;
 import io.rollcall.server.registry.read.RegistryReader;
-import io.rollcall.server.registry.verdict.OutagePolicy;
-import io.rollcall.server.registry.verdict.Verdicts;
 import io.rollcall.server.registry.view.ViewPublisher;
 import io.rollcall.server.registry.watch.CallerTable;
 import io.rollcall.server.registry.watch.WatchHub;
@@ -32,7 +30,7 @@ import io.rollcall.server.registry.watch.WatchSource;
 import io.rollcall.server.registry.watch.receipts.Receipts;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -52,7 +50,6 @@ public record RegistryCore(
         WatchSource source,
         WatchHub watches,
         JoinedPods pods,
-        Verdicts verdicts,
         HeapBudget budget) {
 
     /**
@@ -109,13 +106,11 @@ public record RegistryCore(
                 publisher,
                 entries);
         JoinedPods pods = new JoinedPods(publisher, views, config.fallbacks(), env.wall);
-        Verdicts verdicts = new Verdicts(publisher, views, pods, env.wall, OutagePolicy.of(config));
         LossLog losses = new LossLog(env.entryLoop);
-        pods.follow(List.of(new PodHistory(history, losses), verdicts.podListener()));
+        pods.follow(new PodHistory(history, losses));
         ReplicaHistory recorder = new ReplicaHistory(history, sources, losses, replica, entries::entry);
         history.readOverridesFrom(recorder::overrideEvent);
-        ClientRequests requests = new ClientRequests(replica, budget, env.nanos);
-        replica.onInstanceEvent(recorder, verdicts.follow(), requests);
+        replica.onInstanceEvent(recorder);
         RegistryReader reader =
                 new RegistryReader(publisher, views, replica.leases()::renewedAtMillis, cacheBytes(config, budget));
         // Not the loop of the watches, which many watchers can keep busy.
@@ -133,14 +128,7 @@ public record RegistryCore(
                 trust,
                 history,
                 new AddressGuard(config.get(Keys.ADDRESSES_ALLOW), replica, history, sources),
-                requests,
-                new LastingDrains(budget.heapBytes(), (covered, targets) -> {
-                    entries.drainHosts(covered);
-                    replica.drainHosts(covered);
-                    views.applyToFallbacks(targets);
-                }),
                 budget);
-        budget.report(Share.REGISTRY, registry.lastingDrains()::bytes);
         boolean hasEurekaPeers = !config.get(Keys.EUREKA_PEERS).isEmpty();
         boolean skipsHeld = config.get(Keys.SKIP_HELD);
         registry.replicatesToEureka(hasEurekaPeers);
@@ -159,8 +147,14 @@ public record RegistryCore(
                 config,
                 callers,
                 new Receipts(env.random));
-        return new RegistryCore(
-                registry, replica, entries, publisher, views, reader, source, watches, pods, verdicts, budget);
+        return new RegistryCore(registry, replica, entries, publisher, views, reader, source, watches, pods, budget);
+    }
+
+    /** Applies maintenance rules to all lists of the node before it returns. */
+    public void applyRules(DrainedHosts covered, Set<RuleTarget> targets) {
+        entries.drainHosts(covered);
+        replica.drainHosts(covered);
+        views.applyToFallbacks(targets);
     }
 
     /** Sends a new standing to the watchers. Java clients leave a cut-off node, which must not evict them for that. */

@@ -10,14 +10,15 @@ import io.rollcall.replication.replica.values.OperatorValue;
 import io.rollcall.replication.replica.values.Piece;
 import io.rollcall.replication.replica.values.ValueTable;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Passes the events of single instances to the listeners. Guarded by the {@code Replica}'s lock. */
 public final class InstanceEvents implements RecordTable.Observer, ValueTable.Listener {
     private List<InstanceEventListener> listeners = List.of();
 
-    public void setListeners(InstanceEventListener... all) {
-        listeners = List.of(all);
+    public void addListener(InstanceEventListener listener) {
+        listeners = Stream.concat(listeners.stream(), Stream.of(listener)).toList();
     }
 
     /** Runs a step without events, because its changes happened before the restart. */

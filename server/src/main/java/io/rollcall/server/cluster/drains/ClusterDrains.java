@@ -50,10 +50,15 @@ public final class ClusterDrains {
     public record Spread(boolean isUnsaved, List<String> unconfirmed) {}
 
     public ClusterDrains(
-            Registry registry, Config config, Environment environment, Supplier<Peers> peers, UnsavedFiles unsaved) {
+            Registry registry,
+            LastingDrains rules,
+            Config config,
+            Environment environment,
+            Supplier<Peers> peers,
+            UnsavedFiles unsaved) {
         this.registry = registry;
         this.peers = peers;
-        rules = registry.lastingDrains();
+        this.rules = rules;
         wall = environment.wall();
         loop = environment.loop("host-drains");
         disk = environment.loop("host-drains-file");

@@ -6,9 +6,11 @@ import io.rollcall.client.model.Port;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.cluster.drains.MaintenanceParts;
+import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.memory.MappedList;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
-import io.rollcall.server.protocol.v1.document.MaintenanceRuleDocument;
+import io.rollcall.server.protocol.v1.document.drains.RuleDocuments;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.compose.Origin;
 import io.rollcall.server.registry.drains.LastingDrain;
@@ -25,14 +27,16 @@ public final class InstanceReport {
 
     private final Registry registry;
     private final Holds holds;
+    private final MaintenanceParts maintenance;
 
     private final boolean showsAuthors;
 
     /** @param showsAuthors whether the reader may see who has set a value */
-    public InstanceReport(Registry registry, Holds holds, boolean showsAuthors) {
+    public InstanceReport(NodeContext node, boolean showsAuthors) {
         this.showsAuthors = showsAuthors;
-        this.registry = registry;
-        this.holds = holds;
+        registry = node.registry();
+        holds = node.reader().holds();
+        maintenance = node.maintenance();
     }
 
     /** Describes each instance when it is read, so that a large application is never in memory as a whole. */
@@ -48,7 +52,7 @@ public final class InstanceReport {
         InstanceStatus health = persistent ? registry.health(shown.key()) : null;
         boolean isHeld = holds.contains(shown.key()) || shown.isSkipped();
         // The reader of a borrowed instance may have no rights in its namespace.
-        List<LastingDrain> rules = Origin.isMarked(instance) ? List.of() : registry.rulesCovering(shown);
+        List<LastingDrain> rules = Origin.isMarked(instance) ? List.of() : maintenance.rulesCovering(shown);
         return new ListedInstance(
                 shown.key().id(),
                 shown.status().name(),
@@ -87,7 +91,7 @@ public final class InstanceReport {
                         .toList(),
                 rules.stream()
                         .limit(MOST_RULES)
-                        .map(rule -> MaintenanceRuleDocument.of(rule, showsAuthors))
+                        .map(rule -> RuleDocuments.of(rule, showsAuthors))
                         .toList());
     }
 

@@ -48,7 +48,7 @@ public final class NativeApiFeature implements Feature {
                         node.standing(),
                         node.receipts(),
                         node.http().workers().executor(WorkerPool.LONG_POLLS)),
-                new OverviewResource(registry, reader, history),
+                new OverviewResource(node, reader, history),
                 callers,
                 new ValuesResource(registry, reader),
                 new ProtectionResource(registry),

@@ -4,6 +4,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.feature.http.JsonResponse;
 import io.rollcall.server.feature.http.Parameters;
 import io.rollcall.server.platform.StoredName;
@@ -15,7 +16,6 @@ import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.platform.memory.PinnedList;
 import io.rollcall.server.protocol.v1.document.ApplicationDocument;
 import io.rollcall.server.protocol.v1.document.Documents;
-import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.health.CheckState;
 import io.rollcall.server.registry.read.CallerList;
 import io.rollcall.server.registry.read.RegistryReader;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The applications of the registry and the instances of one application, for operators and tools. */
 @Path(NativeApiFeature.BASE + "/applications")
-public record OverviewResource(Registry registry, RegistryReader reader, HistoryResource history) {
+public record OverviewResource(NodeContext node, RegistryReader reader, HistoryResource history) {
     @GET
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS, needsSync = true)
     public Response applications(@Context Namespace namespace) {
@@ -63,7 +63,7 @@ public record OverviewResource(Registry registry, RegistryReader reader, History
             Listed listed = listed(namespace, name, onlyOwn, hasId, isBrief);
             PinnedList<LiveInstance> unlisted =
                     reader.pins().of(onlyOwn ? List.of() : unlisted(namespace, name, hasId), shown -> shown);
-            InstanceReport report = new InstanceReport(registry, reader.holds(), showsAuthors);
+            InstanceReport report = new InstanceReport(node, showsAuthors);
             var document =
                     new ApplicationDocument(name, report.of(listed.instances), report.of(unlisted), listed.omitted);
             listed.instances.whilePinned(() -> unlisted.whilePinned(() -> Documents.write(out, document)));
@@ -91,7 +91,8 @@ public record OverviewResource(Registry registry, RegistryReader reader, History
                 || shown.isRemembered()
                 || reader.holds().contains(shown.key())
                 || (shown.kind().isPersistent()
-                        && registry.check(shown.key())
+                        && node.registry()
+                                .check(shown.key())
                                 .filter(CheckState::cannotRun)
                                 .isPresent());
     }
@@ -126,6 +127,6 @@ public record OverviewResource(Registry registry, RegistryReader reader, History
     @Path("{app}/history")
     @RoutePolicy(role = Role.READ, pool = WorkerPool.READS)
     public Response events(@Context Namespace namespace, @PathParam("app") String app, @Context Request request) {
-        return history.response(registry.history().recentChanges(namespace.stored(app)), request);
+        return history.response(node.registry().history().recentChanges(namespace.stored(app)), request);
     }
 }

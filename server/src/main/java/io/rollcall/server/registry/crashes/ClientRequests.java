@@ -10,6 +10,7 @@ import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.platform.network.ClientConnection;
+import io.rollcall.server.registry.RequestListener;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Notes when and over which connection each instance last renewed or registered. The lease cannot tell that, because an
  * operator's change renews it too. It notes nothing until a {@link CrashDetector} starts. Thread-safe.
  */
-public final class ClientRequests implements InstanceEventListener {
+public final class ClientRequests implements InstanceEventListener, RequestListener {
     /** The heap of a tracked instance, with its addresses, its timer and its entries in maps. */
     private static final int BYTES_PER_INSTANCE = 560;
 
@@ -65,6 +66,7 @@ public final class ClientRequests implements InstanceEventListener {
     }
 
     /** Notes a renewal. Without a connection, it only ends the doubts about an instance that is already tracked. */
+    @Override
     public void renewed(InstanceKey key, @Nullable InetAddress source, @Nullable ClientConnection connection) {
         TrackedInstance instance = find(key, connection);
         if (instance == null) {
@@ -80,6 +82,7 @@ public final class ClientRequests implements InstanceEventListener {
     }
 
     /** Notes a message of an instance that sends no renewals. Like a renewal, it shows that instances reach this node. */
+    @Override
     public void heardClient() {
         heardAt(now());
     }
@@ -91,6 +94,7 @@ public final class ClientRequests implements InstanceEventListener {
     }
 
     /** Notes an accepted registration. Without a connection, a new process gets no connect until it renews. */
+    @Override
     public void registered(
             InstanceKey key, long dirty, @Nullable InetAddress source, @Nullable ClientConnection connection) {
         TrackedInstance instance = find(key, connection);

@@ -17,6 +17,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,6 +32,7 @@ public final class JoinedPods {
     /** An instance that starts for longer has failed. */
     public static final Duration LONGEST_START = Duration.ofMinutes(3);
 
+    private final List<RemoteNamespace.Listener> listeners = new CopyOnWriteArrayList<>();
     private final ViewPublisher publisher;
     private final ComposedViews views;
     private final Fallbacks fallbacks;
@@ -41,35 +43,38 @@ public final class JoinedPods {
         this.views = views;
         this.fallbacks = fallbacks;
         this.wall = wall;
+        views.onPodChange(new PodChanges());
     }
 
     /** Reports each change of a pod once for each of its {@link #owners}, in the form of {@link Roster#pods}. */
-    public void follow(List<RemoteNamespace.Listener> listeners) {
-        views.onPodChange(new RemoteNamespace.Listener() {
-            @Override
-            public void listed(@Nullable LiveInstance before, LiveInstance now) {
-                report(
-                        now,
-                        (listener, pod) ->
-                                listener.listed(before == null ? null : asOwn(StoredName.of(pod.key()), before), pod));
-            }
+    public void follow(RemoteNamespace.Listener follower) {
+        listeners.add(follower);
+    }
 
-            @Override
-            public void removed(LiveInstance last) {
-                report(last, RemoteNamespace.Listener::removed);
-            }
+    private final class PodChanges implements RemoteNamespace.Listener {
+        @Override
+        public void listed(@Nullable LiveInstance before, LiveInstance now) {
+            report(
+                    now,
+                    (listener, pod) ->
+                            listener.listed(before == null ? null : asOwn(StoredName.of(pod.key()), before), pod));
+        }
 
-            @Override
-            public void dropped(LiveInstance last) {
-                report(last, RemoteNamespace.Listener::dropped);
-            }
+        @Override
+        public void removed(LiveInstance last) {
+            report(last, RemoteNamespace.Listener::removed);
+        }
 
-            private void report(LiveInstance copy, BiConsumer<RemoteNamespace.Listener, LiveInstance> call) {
-                owners(StoredName.of(copy.key()))
-                        .map(owner -> asOwn(owner, copy))
-                        .forEach(pod -> listeners.forEach(listener -> call.accept(listener, pod)));
-            }
-        });
+        @Override
+        public void dropped(LiveInstance last) {
+            report(last, RemoteNamespace.Listener::dropped);
+        }
+
+        private void report(LiveInstance copy, BiConsumer<RemoteNamespace.Listener, LiveInstance> call) {
+            owners(StoredName.of(copy.key()))
+                    .map(owner -> asOwn(owner, copy))
+                    .forEach(pod -> listeners.forEach(listener -> call.accept(listener, pod)));
+        }
     }
 
     /**

@@ -2,12 +2,11 @@ package io.rollcall.server.registry.verdict;
 
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
-import io.rollcall.replication.replica.state.InstanceEventListener;
+import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.registry.compose.ComposedViews;
 import io.rollcall.server.registry.compose.FailedOver;
-import io.rollcall.server.registry.compose.RemoteNamespace;
 import io.rollcall.server.registry.holds.Census;
 import io.rollcall.server.registry.holds.HeldIds;
 import io.rollcall.server.registry.pods.JoinedPods;
@@ -73,15 +72,11 @@ public final class Verdicts {
         recorder = new IncidentRecorder(incidents, publisher::nanos, this::isReady, views::holds);
     }
 
-    /** The listener for {@link JoinedPods#follow}. */
-    public RemoteNamespace.Listener podListener() {
-        return recorder;
-    }
-
-    /** Follows the list from now on, and returns the listener that the replica must call. */
-    public InstanceEventListener follow() {
+    /** Records incidents from now on. Call it before any instance is loaded. */
+    public void follow(Replica replica) {
+        pods.follow(recorder);
         publisher.onPublished(recorder::published);
-        return recorder;
+        replica.onInstanceEvent(recorder);
     }
 
     /**

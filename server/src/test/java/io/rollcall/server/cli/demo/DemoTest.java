@@ -23,8 +23,6 @@ import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.Change;
 import io.rollcall.server.registry.ConsistencyRules;
 import io.rollcall.server.registry.Registry;
-import io.rollcall.server.registry.crashes.ClientRequests;
-import io.rollcall.server.registry.drains.LastingDrains;
 import io.rollcall.server.registry.history.InstanceHistory;
 import io.rollcall.server.registry.history.RegistrationSources;
 import io.rollcall.server.registry.persistent.PersistentEntries;
@@ -60,8 +58,6 @@ class DemoTest {
             caller -> true,
             history,
             new AddressGuard(AddressRules.NONE, replica, history, new RegistrationSources(wall, 0)),
-            new ClientRequests(replica, budget, loop::nanos),
-            new LastingDrains(0, (covered, targets) -> {}),
             budget);
     private final Demo demo =
             new Demo(registry, read -> {}, loop, new SplittableRandom(14), wall, Demo.Share.ALL, OptionalInt.empty());

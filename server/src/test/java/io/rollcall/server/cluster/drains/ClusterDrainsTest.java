@@ -61,7 +61,7 @@ class ClusterDrainsTest {
     }
 
     private static List<String> drained(LocalNode node) {
-        return node.registry.lastingDrains().active().all().stream()
+        return node.node.maintenance().rules().active().all().stream()
                 .map(drain -> drain.target().host())
                 .toList();
     }
@@ -69,10 +69,11 @@ class ClusterDrainsTest {
     private ClusterDrains.Spread write(LocalNode at, String host, boolean drains) {
         cluster.note((drains ? "drain " : "undrain ") + host + " at "
                 + at.replica.self().name());
-        LastingDrains table = at.registry.lastingDrains();
+        LastingDrains table = at.node.maintenance().rules();
         List<RuleTarget> target = List.of(new RuleTarget(host, "public"));
         long now = cluster.time.millis();
         var spread = at.node
+                .maintenance()
                 .drains()
                 .spread(
                         drains

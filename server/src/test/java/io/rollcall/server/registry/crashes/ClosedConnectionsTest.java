@@ -46,7 +46,7 @@ class ClosedConnectionsTest {
     }
 
     private static ClientConnection connectionAt(LocalNode at) {
-        TrackedInstance tracked = Objects.requireNonNull(at.registry.requests().get(SHOP.key()));
+        TrackedInstance tracked = Objects.requireNonNull(((ClientRequests) at.registry.requests()).get(SHOP.key()));
         synchronized (tracked) {
             return Objects.requireNonNull(tracked.connection);
         }

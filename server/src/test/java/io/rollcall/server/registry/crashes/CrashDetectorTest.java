@@ -123,7 +123,7 @@ class CrashDetectorTest {
 
         node.cancel(shop.key);
         passWithoutHold(1);
-        assertThat(node.registry.requests().all()).hasSize(1);
+        assertThat(((ClientRequests) node.registry.requests()).all()).hasSize(1);
     }
 
     @Test

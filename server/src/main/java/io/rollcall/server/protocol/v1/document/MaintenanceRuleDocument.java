@@ -2,10 +2,7 @@ package io.rollcall.server.protocol.v1.document;
 
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.logging.Words;
-import io.rollcall.server.registry.drains.LastingDrain;
 import io.rollcall.server.registry.drains.RuleTarget;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,29 +42,6 @@ public record MaintenanceRuleDocument(
      * @param expected how many instances the end of the rule waits for, by application
      */
     public record Entry(MaintenanceRuleDocument rule, int matches, Map<String, Integer> expected) {}
-
-    public static MaintenanceRuleDocument of(LastingDrain rule, boolean showsAuthor) {
-        Map<String, String> conditions = rule.target().conditions();
-        return new MaintenanceRuleDocument(
-                rule.target().namespace(),
-                conditions.get(RuleTarget.APP),
-                conditions.get(RuleTarget.ID),
-                conditions.get(RuleTarget.HOST),
-                conditions.get(RuleTarget.ZONE),
-                conditions.keySet().stream()
-                        .filter(name -> name.startsWith(RuleTarget.METADATA))
-                        .sorted()
-                        .map(name -> name.substring(RuleTarget.METADATA.length()) + "=" + conditions.get(name))
-                        .toList(),
-                rule.reason(),
-                showsAuthor ? rule.author() : "",
-                time(rule.stamp()),
-                rule.until() == LastingDrain.FOREVER ? null : time(rule.until()));
-    }
-
-    private static String time(long millis) {
-        return Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS).toString();
-    }
 
     /** The arguments that select this rule in a command. */
     public String arguments() {

@@ -5,23 +5,20 @@ import static io.rollcall.server.protocol.v1.findings.Sentences.instances;
 
 import io.rollcall.server.feature.Finding;
 import io.rollcall.server.protocol.v1.document.ProtectionDocument;
+import io.rollcall.server.protocol.v1.why.HoldWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
 /** Judges the instances that a node lists although they do not renew. */
 public final class HoldRules {
-    /** Why a node holds instances while its protection is not active. */
-    public static final String SILENT_ROUTE =
-            "the renewals may go to a silent node, or may be delayed since a node stopped";
-
     private HoldRules() {}
 
     static List<Finding> of(String node, ProtectionDocument protection) {
         List<Finding> found = new ArrayList<>();
         if (protection.active() || !protection.held().isEmpty()) {
             found.add(selfPreservation(
-                    node, protection.held().size(), Objects.toString(protection.reason(), SILENT_ROUTE)));
+                    node, protection.held().size(), Objects.toString(protection.reason(), HoldWords.SILENT_ROUTE)));
         }
         for (ProtectionDocument.SilentNode silent : protection.silentNodes()) {
             found.add(silentNode(node, silent.node(), silent.held().size(), silent.until(), silent.reason()));

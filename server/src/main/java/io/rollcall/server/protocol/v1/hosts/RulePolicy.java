@@ -3,7 +3,7 @@ package io.rollcall.server.protocol.v1.hosts;
 import io.rollcall.client.settings.Durations;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.cluster.drains.ClusterDrains;
-import io.rollcall.server.feature.NodeContext;
+import io.rollcall.server.cluster.drains.MaintenanceParts;
 import io.rollcall.server.feature.http.HttpCallers;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
@@ -26,7 +26,7 @@ import org.glassfish.grizzly.http.HttpRequestPacket;
 import org.jspecify.annotations.Nullable;
 
 /** Decides who may write which maintenance rule, and what speaks against one. */
-public record RulePolicy(NodeContext node) {
+public record RulePolicy(MaintenanceParts node) {
     private static final Duration LONGEST = Duration.ofDays(365);
 
     /** Parses the parameters {@code reason} and {@code for}. */
@@ -117,7 +117,7 @@ public record RulePolicy(NodeContext node) {
 
     /** The rules that a sender may see. */
     public List<LastingDrain> visibleTo(@Nullable Identity sender) {
-        return node.registry().lastingDrains().active().all().stream()
+        return node.rules().active().all().stream()
                 .filter(rule -> sender == null
                         || rule.target().isEverywhere()
                         || sender.mayRead(new Namespace(rule.target().namespace())))

@@ -1,7 +1,7 @@
 package io.rollcall.server.protocol.v1.maintenance;
 
 import io.rollcall.client.loop.Loop;
-import io.rollcall.server.feature.NodeContext;
+import io.rollcall.server.cluster.drains.MaintenanceParts;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.protocol.v1.document.drains.MaintenanceDocument;
@@ -34,7 +34,7 @@ final class Coordinator implements Executor {
     static final Duration ROUND = Duration.ofSeconds(1);
     private static final Duration LONGEST_DELIVERY = Duration.ofSeconds(10);
 
-    final NodeContext node;
+    final MaintenanceParts node;
     final LastingDrains rules;
     final RulePolicy policy;
     final NodeSurvey survey;
@@ -50,9 +50,9 @@ final class Coordinator implements Executor {
         MaintenanceDocument document(Progress last);
     }
 
-    Coordinator(NodeContext node) {
+    Coordinator(MaintenanceParts node) {
         this.node = node;
-        rules = node.registry().lastingDrains();
+        rules = node.rules();
         policy = new RulePolicy(node);
         survey = new NodeSurvey(node);
         loop = node.environment().loop("maintenance");

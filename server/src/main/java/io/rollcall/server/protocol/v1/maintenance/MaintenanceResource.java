@@ -22,6 +22,7 @@ import io.rollcall.server.protocol.v1.document.Documents;
 import io.rollcall.server.protocol.v1.document.MaintenanceRuleDocument;
 import io.rollcall.server.protocol.v1.document.drains.MaintenanceDocument;
 import io.rollcall.server.protocol.v1.document.drains.MaintenanceDocument.State;
+import io.rollcall.server.protocol.v1.document.drains.RuleDocuments;
 import io.rollcall.server.protocol.v1.hosts.Inventory;
 import io.rollcall.server.protocol.v1.hosts.RulePolicy;
 import io.rollcall.server.registry.Caller;
@@ -59,7 +60,7 @@ public final class MaintenanceResource {
 
     public MaintenanceResource(NodeContext node) {
         this.node = node;
-        coordinator = new Coordinator(node);
+        coordinator = new Coordinator(node.maintenance());
     }
 
     public void answerPeers() {
@@ -76,7 +77,7 @@ public final class MaintenanceResource {
         Map<RuleTarget, Integer> matches = rules.isEmpty() ? Map.of() : countMatches(mayRead);
         List<MaintenanceRuleDocument.Entry> entries = rules.stream()
                 .map(rule -> new MaintenanceRuleDocument.Entry(
-                        MaintenanceRuleDocument.of(rule, RulePolicy.showsAuthor(http.getRequest(), rule.target())),
+                        RuleDocuments.of(rule, RulePolicy.showsAuthor(http.getRequest(), rule.target())),
                         matches.getOrDefault(rule.target(), 0),
                         expected(rule, mayRead)))
                 .toList();
@@ -94,7 +95,7 @@ public final class MaintenanceResource {
                 .filter(mayRead)
                 .flatMap(new Inventory(node.reader())::instances)
                 .filter(LiveInstance::isHostDrained)
-                .flatMap(shown -> node.registry().rulesCovering(shown).stream())
+                .flatMap(shown -> node.maintenance().rulesCovering(shown).stream())
                 .collect(Collectors.toMap(LastingDrain::target, rule -> 1, Integer::sum));
     }
 

@@ -8,9 +8,9 @@ import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.status.StatusRules;
 import io.rollcall.replication.replica.status.StatusState;
 import io.rollcall.replication.replica.values.Overlay;
-import io.rollcall.server.feature.NodeContext;
+import io.rollcall.server.cluster.drains.MaintenanceParts;
 import io.rollcall.server.platform.StoredName;
-import io.rollcall.server.protocol.v1.document.MaintenanceRuleDocument;
+import io.rollcall.server.protocol.v1.document.drains.RuleDocuments;
 import io.rollcall.server.registry.drains.Baseline;
 import io.rollcall.server.registry.drains.LastingDrain;
 import io.rollcall.server.registry.drains.RuleTarget;
@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 record Match(LiveInstance shown, long dirty, boolean isHeld, @Nullable String fault, @Nullable String obstacle) {
 
     /** Empty if the instance has gone. */
-    static Optional<Match> of(InstanceKey key, List<RuleTarget> targets, NodeContext node) {
+    static Optional<Match> of(InstanceKey key, List<RuleTarget> targets, MaintenanceParts node) {
         LiveInstance shown = node.registry().own(key);
         LiveInstance registered = node.registry().registered(key);
         if (shown == null || registered == null) {
@@ -49,10 +49,7 @@ record Match(LiveInstance shown, long dirty, boolean isHeld, @Nullable String fa
                 dirty,
                 node.reader().holds().contains(key),
                 fault(shown, registered.encoded(), node.registry().health(key)),
-                obstacle(
-                        shown,
-                        node.registry().rulesCovering(shown).stream()
-                                .filter(rule -> !targets.contains(rule.target())))));
+                obstacle(shown, node.rulesCovering(shown).stream().filter(rule -> !targets.contains(rule.target())))));
     }
 
     private static @Nullable String fault(
@@ -81,7 +78,7 @@ record Match(LiveInstance shown, long dirty, boolean isHeld, @Nullable String fa
         return otherRules
                 .findFirst()
                 .map(rule -> "is covered by another rule; end it with "
-                        + MaintenanceRuleDocument.of(rule, false).offCommand())
+                        + RuleDocuments.of(rule, false).offCommand())
                 .orElse(null);
     }
 

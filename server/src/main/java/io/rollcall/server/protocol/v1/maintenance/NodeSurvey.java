@@ -3,7 +3,7 @@ package io.rollcall.server.protocol.v1.maintenance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.server.cluster.PeerAnswers;
 import io.rollcall.server.cluster.PeerQuestion;
-import io.rollcall.server.feature.NodeContext;
+import io.rollcall.server.cluster.drains.MaintenanceParts;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.protocol.v1.document.DocumentCodec;
 import io.rollcall.server.registry.drains.ActiveDrains;
@@ -17,7 +17,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /** Asks all nodes, including this one, for what only each of them knows about a rule. Thread-safe. */
-record NodeSurvey(NodeContext node) {
+record NodeSurvey(MaintenanceParts node) {
     private static final PeerQuestion<Asked, Said> QUESTION =
             new PeerQuestion<>("maintenance-state", new DocumentCodec<>(Asked.class), new DocumentCodec<>(Said.class));
 
@@ -36,7 +36,7 @@ record NodeSurvey(NodeContext node) {
     }
 
     private Said answer(Asked asked) {
-        ActiveDrains active = node.registry().lastingDrains().active();
+        ActiveDrains active = node.rules().active();
         return new Said(
                 asked.rules.stream()
                         .flatMap(target -> active.activation(target).stream())

@@ -9,10 +9,10 @@ import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.platform.network.IpLiteral;
-import io.rollcall.server.protocol.v1.document.MaintenanceRuleDocument;
 import io.rollcall.server.protocol.v1.document.drains.MaintenanceDocument;
 import io.rollcall.server.protocol.v1.document.drains.MaintenanceDocument.State;
 import io.rollcall.server.protocol.v1.document.drains.MaintenanceDocument.Wait;
+import io.rollcall.server.protocol.v1.document.drains.RuleDocuments;
 import io.rollcall.server.protocol.v1.maintenance.MaintenanceRequest.Flag;
 import io.rollcall.server.registry.drains.Baseline;
 import io.rollcall.server.registry.drains.LastingDrain;
@@ -342,7 +342,7 @@ final class OnOperation implements Coordinator.Operation {
                         .anyMatch(lastOf::contains))
                 .findFirst()
                 .map(rule -> "first finish another maintenance with "
-                        + MaintenanceRuleDocument.of(rule, false).offCommand())
+                        + RuleDocuments.of(rule, false).offCommand())
                 .orElse("start another instance");
         return new ProblemException(
                 ProblemCode.LAST_INSTANCE,

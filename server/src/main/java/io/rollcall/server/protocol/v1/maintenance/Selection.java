@@ -5,7 +5,7 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.server.feature.NodeContext;
+import io.rollcall.server.cluster.drains.MaintenanceParts;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.NearNames;
 import io.rollcall.server.platform.http.reply.ProblemCode;
@@ -35,15 +35,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The instances that the rules of a request cover at one moment, and those around them. */
-record Selection(NodeContext node, MaintenanceRequest request, List<RuleTarget> targets, List<Match> matches) {
+record Selection(MaintenanceParts node, MaintenanceRequest request, List<RuleTarget> targets, List<Match> matches) {
 
-    static Selection of(NodeContext node, MaintenanceRequest request, List<RuleTarget> targets) {
+    static Selection of(MaintenanceParts node, MaintenanceRequest request, List<RuleTarget> targets) {
         TargetIndex index = new TargetIndex(targets);
         Registry registry = node.registry();
         boolean readsMetadata = !Set.of(RuleTarget.APP, RuleTarget.ID, RuleTarget.HOST)
                 .containsAll(request.selector().conditions().keySet());
         // Rules that apply have flagged their instances, which saves reading all other statements in each round.
-        ActiveDrains active = registry.lastingDrains().active();
+        ActiveDrains active = node.rules().active();
         boolean areFlagged = targets.stream().map(active::activation).allMatch(Optional::isPresent);
         List<Match> matches = ownInstances(node, request, covered(targets), hosts(request))
                 .filter(shown -> !areFlagged || shown.isHostDrained())
@@ -58,7 +58,7 @@ record Selection(NodeContext node, MaintenanceRequest request, List<RuleTarget> 
         return namespace -> targets.stream().anyMatch(target -> target.covers(namespace));
     }
 
-    private static Stream<Namespace> namespaces(NodeContext node, MaintenanceRequest request) {
+    private static Stream<Namespace> namespaces(MaintenanceParts node, MaintenanceRequest request) {
         return Stream.concat(Stream.of(request.namespace()), node.reader().own().namespaces().keySet().stream())
                 .distinct()
                 .filter(namespace -> !node.reader().isRemote(namespace));
@@ -75,7 +75,7 @@ record Selection(NodeContext node, MaintenanceRequest request, List<RuleTarget> 
      * @param hosts empty for any host
      */
     private static Stream<LiveInstance> ownInstances(
-            NodeContext node, MaintenanceRequest request, Predicate<Namespace> wanted, Set<String> hosts) {
+            MaintenanceParts node, MaintenanceRequest request, Predicate<Namespace> wanted, Set<String> hosts) {
         Inventory inventory = new Inventory(node.reader());
         return request.selector()
                 .application()

@@ -22,8 +22,8 @@ import io.rollcall.server.protocol.v1.document.Documents;
 import io.rollcall.server.protocol.v1.document.HistoryDocument;
 import io.rollcall.server.protocol.v1.document.ListedInstance;
 import io.rollcall.server.protocol.v1.document.ProtectionDocument;
-import io.rollcall.server.protocol.v1.findings.HoldRules;
 import io.rollcall.server.protocol.v1.why.Borrowed;
+import io.rollcall.server.protocol.v1.why.HoldWords;
 import io.rollcall.server.protocol.v1.why.InstanceFacts;
 import io.rollcall.server.protocol.v1.why.InstanceStory;
 import io.rollcall.server.registry.Registry;
@@ -218,7 +218,7 @@ final class LocalAnswers {
         Protection protection = registry.protection(namespace);
         Instant since = Instant.ofEpochMilli(protection.sinceMillis());
         List<PageDocuments.Hold> holds = new ArrayList<>();
-        String reason = protection.active() ? protection.reason() : HoldRules.SILENT_ROUTE;
+        String reason = protection.active() ? protection.reason() : HoldWords.SILENT_ROUTE;
         holds.add(hold(null, since, null, reason, protection.held()));
         for (Protection.SilentHome home : protection.silentHomes()) {
             holds.add(hold(home.node(), home.since(), home.until(), home.reason(), home.held()));
@@ -244,7 +244,7 @@ final class LocalAnswers {
     }
 
     private List<PageDocuments.LeaseFacts> leases(Question question) {
-        InstanceReport report = new InstanceReport(registry, node.reader().holds(), question.showsAuthors());
+        InstanceReport report = new InstanceReport(node, question.showsAuthors());
         List<PageDocuments.LeaseFacts> leases = new ArrayList<>();
         for (InstanceKey key : question.keys()) {
             LiveInstance instance = registry.own(key);
@@ -291,7 +291,7 @@ final class LocalAnswers {
         }
         InstanceFacts facts = new InstanceFacts(
                 responses.document(instance, registry.entry(key)),
-                new InstanceReport(registry, node.reader().holds(), question.showsAuthors()).of(instance));
+                new InstanceReport(node, question.showsAuthors()).of(instance));
         ProtectionDocument protection = new ProtectionResource(registry).document(question.scope());
         List<String> story = InstanceStory.ofKnown(Namespace.shown(key), facts, protection, history, now);
         if (node.reader().list(question.scope()).isDerived()) {

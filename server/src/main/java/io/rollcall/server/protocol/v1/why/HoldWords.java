@@ -5,7 +5,11 @@ import io.rollcall.server.registry.holds.HoldReason;
 import java.util.Optional;
 
 /** Puts the evidence against a held instance into words. */
-final class HoldWords {
+public final class HoldWords {
+    /** Why a node holds instances while its protection is not active. */
+    public static final String SILENT_ROUTE =
+            "the renewals may go to a silent node, or may be delayed since a node stopped";
+
     private HoldWords() {}
 
     /** Completes a sentence about the instance. Empty if only its lease has expired. */

@@ -6,7 +6,6 @@ import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.v1.document.ClusterDocument;
 import io.rollcall.server.protocol.v1.document.HistoryDocument;
 import io.rollcall.server.protocol.v1.document.ProtectionDocument;
-import io.rollcall.server.protocol.v1.findings.HoldRules;
 import io.rollcall.server.registry.compose.Origin;
 import java.time.Duration;
 import java.time.Instant;
@@ -88,7 +87,7 @@ public final class InstanceStory {
                     + silence.orElse("it is held by node " + facts.vouchedBy().get()) + ".";
         }
         String otherwise =
-                protection.held().contains(name) ? HoldRules.SILENT_ROUTE : "self-preservation held it a moment ago";
+                protection.held().contains(name) ? HoldWords.SILENT_ROUTE : "self-preservation held it a moment ago";
         return "It has not renewed for " + Words.time(facts.listed().sinceRenewal()) + ", and its " + kept
                 + silence.orElse(Objects.toString(protection.reason(), otherwise)) + ".";
     }

@@ -59,7 +59,7 @@ final class Deployments {
                 .map(word -> word.split("=", 2))
                 .forEach(pair -> query.add(pair[0], pair.length == 1 ? "true" : pair[1]));
         var request = MaintenanceRequest.parse(query, List.copyOf(query.keySet()), Namespace.PUBLIC, Caller.NODE);
-        Coordinator coordinator = coordinators.computeIfAbsent(at, first -> new Coordinator(at.node));
+        Coordinator coordinator = coordinators.computeIfAbsent(at, first -> new Coordinator(at.node.maintenance()));
         Supplier<Coordinator.Operation> operation = () -> line.startsWith("on ")
                 ? new OnOperation(coordinator, request, false)
                 : new OffOperation(coordinator, request);

@@ -133,7 +133,7 @@ class HostRulesTest {
         maintenance("on --host web-3 --expect 1").expectFailure(2, "needs an application");
         maintenance("on --host web-* --expect 0").expectFailure(2, "without a port or a star");
         maintenance("on --host web-1:80 --expect 0").expectFailure(2, "without a port or a star");
-        assertThat(node.registry.lastingDrains().bytes()).isZero();
+        assertThat(node.node.maintenance().rules().bytes()).isZero();
     }
 
     @Test

@@ -218,7 +218,7 @@ class MaintenanceInClusterTest {
 
     @Test
     void only_a_node_that_reaches_all_peers_ends_the_rule_of_a_missing_id() throws TableFullException {
-        LastingDrains rules = cluster.node("a").registry.lastingDrains();
+        LastingDrains rules = cluster.node("a").node.maintenance().rules();
         long weekAgo = cluster.time.millis() - Duration.ofDays(7).toMillis();
         cluster.isolate(cluster.member("c"));
         rules.begin(

@@ -112,7 +112,7 @@ class MaintenanceResourceTest {
             node.post(RULES + "/off?app=orders&weight=-1", "").expect(400);
             node.post(RULES + "/off?app=orders&force=true&stable=5s", "").expectProblem(400, "--stable");
 
-            assertThat(node.registry.lastingDrains().bytes()).isZero();
+            assertThat(node.node.maintenance().rules().bytes()).isZero();
         }
     }
 
@@ -149,7 +149,7 @@ class MaintenanceResourceTest {
                     .contains("ORDERS in test");
             as("dev", node, "POST", off + "force=true").expect(409);
             as("ci", node, "POST", RULES + "/off?app=orders&no-restart=true").expect(200);
-            assertThat(node.registry.lastingDrains().active().all()).isEmpty();
+            assertThat(node.node.maintenance().rules().active().all()).isEmpty();
             assertThat(String.join("\n", audit.lines()))
                     .contains(
                             "from 'ci' at 127.0.0.1 with 403",

@@ -262,8 +262,9 @@ class MaintenanceTest {
     @Test
     void a_rule_without_a_baseline_waits_for_processes_that_are_younger_than_itself() throws TableFullException {
         expect("on host=web-1 resume", "PRECONDITION_FAILED");
-        node.registry
-                .lastingDrains()
+        node.node
+                .maintenance()
+                .rules()
                 .begin(
                         List.of(new RuleTarget("web-1", "public")),
                         new LastingDrains.Terms("", null),
@@ -311,7 +312,7 @@ class MaintenanceTest {
         expect("off zone=east force", "NO_SUCH_INSTANCE", "maintenance ls");
         expect("on app=orders dry-run", "PREVIEW", "2 instances");
 
-        assertThat(node.registry.lastingDrains().bytes()).isZero();
+        assertThat(node.node.maintenance().rules().bytes()).isZero();
     }
 
     @Test
