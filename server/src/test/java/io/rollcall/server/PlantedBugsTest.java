@@ -71,15 +71,15 @@ class PlantedBugsTest {
         return file;
     }
 
-    private record Verdict(int exit, String said) {}
+    private record Conclusion(int exit, String said) {}
 
-    private static Verdict run(List<String> command) {
+    private static Conclusion run(List<String> command) {
         TestProcess process = TestProcess.start(new ProcessBuilder(command).redirectErrorStream(true), line -> {});
         int exit = process.awaitEnd(Eventually.PATIENCE);
-        return new Verdict(exit, process.output());
+        return new Conclusion(exit, process.output());
     }
 
-    private Verdict compile(String... names) throws Exception {
+    private Conclusion compile(String... names) throws Exception {
         List<String> command = new ArrayList<>(List.of(TestProcess.javaHome("javac")));
         command.addAll(jvmFlags("-J"));
         command.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC"));
@@ -109,18 +109,18 @@ class PlantedBugsTest {
         "LintBug, LintBug.java:8: warning: [rawtypes]|error: warnings found",
     })
     void each_analyzer_rejects_its_planted_bug(String bug, String messages) throws Exception {
-        Verdict verdict = compile(bug);
-        assertThat(verdict.said).contains(messages.split("\\|", -1));
-        assertThat(verdict.exit).isNotZero();
+        Conclusion conclusion = compile(bug);
+        assertThat(conclusion.said).contains(messages.split("\\|", -1));
+        assertThat(conclusion.exit).isNotZero();
     }
 
     @Test
     void their_clean_twins_compile() throws Exception {
         assertThat(compile("ErrorProneClean", "NullClean", "LintClean", "FormatClean"))
-                .isEqualTo(new Verdict(0, ""));
+                .isEqualTo(new Conclusion(0, ""));
     }
 
-    private Verdict format(String name) throws Exception {
+    private Conclusion format(String name) throws Exception {
         List<String> command = new ArrayList<>(List.of(TestProcess.javaHome("java")));
         command.addAll(jvmFlags(""));
         command.addAll(List.of("-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path")));
@@ -132,10 +132,10 @@ class PlantedBugsTest {
 
     @Test
     void the_formatter_of_the_build_rejects_another_format() throws Exception {
-        Verdict verdict = format("FormatBug");
-        assertThat(verdict.said).contains("FormatBug.java");
-        assertThat(verdict.exit).isEqualTo(1);
-        assertThat(format("FormatClean")).isEqualTo(new Verdict(0, ""));
+        Conclusion conclusion = format("FormatBug");
+        assertThat(conclusion.said).contains("FormatBug.java");
+        assertThat(conclusion.exit).isEqualTo(1);
+        assertThat(format("FormatClean")).isEqualTo(new Conclusion(0, ""));
     }
 
     @Test

@@ -295,9 +295,8 @@ class StartScriptTest {
     @Test
     void short_commands_share_an_archive_to_which_each_adds_its_classes_once() throws Exception {
         String main = Main.class.getName().replace('.', '/');
-        String answer = Class.forName("io.rollcall.server.protocol.v1.document.Documents")
-                .getName()
-                .replace('.', '/');
+        String answer =
+                Class.forName("io.rollcall.server.api.Documents").getName().replace('.', '/');
         buildArchive("commands-17-", main, "help");
         started("17.0.15", Map.of("LOADS", "of/a/Failure"), "ls");
         Path archive = buildArchive("commands-17-", answer, "ls");

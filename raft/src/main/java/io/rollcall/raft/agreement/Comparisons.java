@@ -29,7 +29,7 @@ public final class Comparisons {
     private final Map<String, Other> others = new TreeMap<>();
 
     private static final class Other {
-        private Agreement verdict = Agreement.UNKNOWN;
+        private Agreement conclusion = Agreement.UNKNOWN;
         /** How it differs; empty unless it does. */
         private String difference = "";
 
@@ -37,8 +37,8 @@ public final class Comparisons {
         /** Waits until this member has reached its index. */
         private @Nullable Fingerprint ahead;
 
-        void conclude(Agreement newVerdict, String newDifference) {
-            verdict = newVerdict;
+        void conclude(Agreement newConclusion, String newDifference) {
+            conclusion = newConclusion;
             difference = newDifference;
         }
     }
@@ -116,9 +116,9 @@ public final class Comparisons {
         }
     }
 
-    public synchronized Agreement verdict(String member) {
+    public synchronized Agreement conclusion(String member) {
         Other other = others.get(member);
-        return other == null ? Agreement.UNKNOWN : other.verdict;
+        return other == null ? Agreement.UNKNOWN : other.conclusion;
     }
 
     /**
@@ -135,9 +135,9 @@ public final class Comparisons {
                 .collect(Collectors.joining(", ")));
     }
 
-    private List<Map.Entry<String, Other>> with(Agreement verdict) {
+    private List<Map.Entry<String, Other>> with(Agreement conclusion) {
         return others.entrySet().stream()
-                .filter(one -> one.getValue().verdict == verdict)
+                .filter(one -> one.getValue().conclusion == conclusion)
                 .toList();
     }
 

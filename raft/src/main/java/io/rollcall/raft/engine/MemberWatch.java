@@ -208,7 +208,7 @@ public final class MemberWatch {
         boolean answers = member != null && member.reachable;
         boolean reachable = answers || follows(id);
         LinkState link = member == null ? LinkState.UNKNOWN : member.link.state();
-        Agreement entries = comparisons.verdict(id.toString());
+        Agreement entries = comparisons.conclusion(id.toString());
         if (answer == null) {
             return new MemberView(Role.NONE, reachable, link, OptionalLong.empty(), entries);
         }

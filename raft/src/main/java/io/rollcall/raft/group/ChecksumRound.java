@@ -55,7 +55,7 @@ final class ChecksumRound {
         reported.retainAll(others);
         comparisons.outvoted().ifPresent(divergence::found);
         for (String member : others) {
-            report(member, comparisons.verdict(member));
+            report(member, comparisons.conclusion(member));
             CompletableFuture<?> last = questions.get(member);
             RaftPeerId id = RaftPeerId.valueOf(member);
             if (last == null || last.isDone()) {
@@ -80,10 +80,10 @@ final class ChecksumRound {
         }
     }
 
-    private void report(String member, Agreement verdict) {
-        if (verdict == Agreement.SAME) {
+    private void report(String member, Agreement conclusion) {
+        if (conclusion == Agreement.SAME) {
             reported.remove(member);
-        } else if (verdict == Agreement.DIFFERENT && reported.add(member) && !divergence.isFound()) {
+        } else if (conclusion == Agreement.DIFFERENT && reported.add(member) && !divergence.isFound()) {
             log.warn(
                     "the persistent entries of {} differ from those of this member; see 'rollcall raft status' at both",
                     member);

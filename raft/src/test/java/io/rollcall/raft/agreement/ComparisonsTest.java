@@ -41,8 +41,8 @@ class ComparisonsTest {
         a.heard("b", at(4, 104, false));
         a.heard("c", at(4, 109, false));
 
-        assertThat(a.verdict("b")).isEqualTo(Agreement.SAME);
-        assertThat(a.verdict("c")).isEqualTo(Agreement.DIFFERENT);
+        assertThat(a.conclusion("b")).isEqualTo(Agreement.SAME);
+        assertThat(a.conclusion("c")).isEqualTo(Agreement.DIFFERENT);
         assertThat(a.own().hasMajority()).isTrue();
     }
 
@@ -52,22 +52,22 @@ class ComparisonsTest {
         a.heard("b", at(10, 7, false));
         apply(4, 8);
         a.heard("b", at(20, 7, false));
-        assertThat(a.verdict("b")).isEqualTo(Agreement.UNKNOWN);
+        assertThat(a.conclusion("b")).isEqualTo(Agreement.UNKNOWN);
 
         apply(9, 12);
         a.heard("b", at(30, 7, false));
-        assertThat(a.verdict("b")).isEqualTo(Agreement.DIFFERENT);
+        assertThat(a.conclusion("b")).isEqualTo(Agreement.DIFFERENT);
     }
 
     @Test
-    void an_index_that_a_snapshot_skipped_or_that_is_no_longer_kept_gives_no_verdict() {
+    void an_index_that_a_snapshot_skipped_or_that_is_no_longer_kept_gives_no_conclusion() {
         apply(0, 3);
         apply(50, 60);
         a.heard("b", at(40, 140, false));
         apply(61, 55 + Comparisons.KEPT);
         a.heard("c", at(55, 155, false));
 
-        assertThat(List.of(a.verdict("b"), a.verdict("c"))).containsOnly(Agreement.UNKNOWN);
+        assertThat(List.of(a.conclusion("b"), a.conclusion("c"))).containsOnly(Agreement.UNKNOWN);
     }
 
     @Test

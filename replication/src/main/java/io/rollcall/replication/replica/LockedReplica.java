@@ -97,7 +97,7 @@ public final class LockedReplica {
     /** Positions with another basis cannot be compared. A node with remembered instances may have lost writes for good. */
     private long basis() {
         return hash(coverage.retired().toString() + (live.rememberedCount() == 0 ? "" : table.self()))
-                ^ live.drainedHosts().digest();
+                ^ live.coverage().digest();
     }
 
     private boolean isBelowFloor(ReaderPosition past) {

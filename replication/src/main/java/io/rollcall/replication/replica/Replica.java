@@ -23,7 +23,7 @@ import io.rollcall.replication.replica.state.ReplicaSettings;
 import io.rollcall.replication.replica.state.ReplicaState;
 import io.rollcall.replication.replica.state.ReplicationCounters;
 import io.rollcall.replication.replica.state.RequestOrigin;
-import io.rollcall.replication.replica.status.DrainedHosts;
+import io.rollcall.replication.replica.status.RuleCoverage;
 import io.rollcall.replication.replica.values.OperatorValue;
 import io.rollcall.replication.replica.values.ValueEdit;
 import java.time.InstantSource;
@@ -99,8 +99,8 @@ public final class Replica {
     }
 
     /** Replaces the drained hosts, for the present instances and all later ones. */
-    public synchronized void drainHosts(DrainedHosts hosts) {
-        state.live().drainHosts(hosts).forEach(parts.publisher::republish);
+    public synchronized void applyRules(RuleCoverage hosts) {
+        state.live().applyRules(hosts).forEach(parts.publisher::republish);
     }
 
     public Peering peering() {

@@ -117,9 +117,9 @@ public sealed interface PeerAnswer {
         }
     }
 
-    /** One verdict for each of the {@link PeerRequest.Claims}, in their order. */
-    record Verdicts(List<Verdict> verdicts) implements PeerAnswer {
-        public enum Verdict {
+    /** One result for each of the {@link PeerRequest.Claims}, in their order. */
+    record ClaimResults(List<ClaimResult> results) implements PeerAnswer {
+        public enum ClaimResult {
             /** The instance counts as a replacement for the asking node, and for no other. */
             GRANTED,
             /** The instance is UP and has renewed for a lease, but is too old or has counted already. */
@@ -128,17 +128,18 @@ public sealed interface PeerAnswer {
             UNPROVEN
         }
 
-        public Verdicts {
-            verdicts = List.copyOf(verdicts);
+        public ClaimResults {
+            results = List.copyOf(results);
         }
 
-        static Verdicts read(MessageReader in) throws IOException {
-            return new Verdicts(in.list("verdicts", WireLimits.LISTED, each -> Verdict.valueOf(each.name("verdict"))));
+        static ClaimResults read(MessageReader in) throws IOException {
+            return new ClaimResults(
+                    in.list("verdicts", WireLimits.LISTED, each -> ClaimResult.valueOf(each.name("verdict"))));
         }
 
         @Override
         public void write(MessageWriter out) throws IOException {
-            out.list("verdicts", verdicts, (verdict, list) -> list.text("verdict", verdict.name()));
+            out.list("verdicts", results, (result, list) -> list.text("verdict", result.name()));
         }
     }
 

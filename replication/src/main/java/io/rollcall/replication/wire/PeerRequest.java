@@ -28,7 +28,7 @@ public sealed interface PeerRequest {
         FORWARD("forward", 6, Forward.class, Forward::read, PeerAnswer.Forwarded.class, PeerAnswer.Forwarded::read),
         // 7 is not available: its answer would have the number of a declined request.
         TOLD("told", 8, DeliveryQuery.class, DeliveryQuery::read, PeerAnswer.Watching.class, PeerAnswer.Watching::read),
-        CLAIM("claim", 9, Claims.class, Claims::read, PeerAnswer.Verdicts.class, PeerAnswer.Verdicts::read),
+        CLAIM("claim", 9, Claims.class, Claims::read, PeerAnswer.ClaimResults.class, PeerAnswer.ClaimResults::read),
         INQUIRY("inquiry", 10, Inquiry.class, Inquiry::read, PeerAnswer.Insight.class, PeerAnswer.Insight::read);
 
         /** All kinds, without the copy that {@code values()} makes. */

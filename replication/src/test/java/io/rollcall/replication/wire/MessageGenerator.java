@@ -230,7 +230,8 @@ public final class MessageGenerator {
             case DIGEST -> new PeerAnswer.Root(digestKey(), number());
             case BUCKETS -> new PeerAnswer.Listing(digestKey(), vector(), buckets(), some(this::listed));
             case REPAIR -> new PeerAnswer.Repaired(some(this::record));
-            case CLAIM -> new PeerAnswer.Verdicts(some(() -> any(List.of(PeerAnswer.Verdicts.Verdict.values()))));
+            case CLAIM ->
+                new PeerAnswer.ClaimResults(some(() -> any(List.of(PeerAnswer.ClaimResults.ClaimResult.values()))));
             case INQUIRY -> new PeerAnswer.Insight(any(NAMES));
             case FORWARD -> new PeerAnswer.Forwarded(some(this::result));
             case TOLD ->

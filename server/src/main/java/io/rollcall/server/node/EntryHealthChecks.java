@@ -14,9 +14,9 @@ import io.rollcall.server.platform.config.Exposure;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.registry.health.CheckScheduler;
 import io.rollcall.server.registry.health.CheckSettings;
+import io.rollcall.server.registry.health.HealthStore;
 import io.rollcall.server.registry.health.HostLookup;
 import io.rollcall.server.registry.health.NetworkDialer;
-import io.rollcall.server.registry.health.VerdictStore;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -38,15 +38,15 @@ record EntryHealthChecks(CheckScheduler scheduler, NetworkDialer dialer) {
                 config.get(Keys.HEALTH_CHECKS),
                 Exposure.allowedTargets(config),
                 parallel);
-        VerdictStore notes = new VerdictStore() {
+        HealthStore notes = new HealthStore() {
             @Override
             public @Nullable InstanceStatus get(InstanceKey key) {
                 return replica.entryKeys().noted(key);
             }
 
             @Override
-            public void put(InstanceKey key, @Nullable InstanceStatus verdict) {
-                replica.entryKeys().note(key, verdict);
+            public void put(InstanceKey key, @Nullable InstanceStatus healthStatus) {
+                replica.entryKeys().note(key, healthStatus);
             }
         };
         CheckScheduler scheduler = new CheckScheduler(

@@ -5,22 +5,29 @@ import io.rollcall.client.tls.CertificateNames;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.record.NodeId;
-import io.rollcall.server.cluster.ClusterHolds;
+import io.rollcall.server.api.http.ProblemMapper;
 import io.rollcall.server.cluster.ClusterReport;
-import io.rollcall.server.cluster.ClusterVerdicts;
-import io.rollcall.server.cluster.DrainPeers;
-import io.rollcall.server.cluster.HoldFile;
+import io.rollcall.server.cluster.DeliveryPeers;
 import io.rollcall.server.cluster.OwnStanding;
 import io.rollcall.server.cluster.Peers;
 import io.rollcall.server.cluster.ReceiptRelay;
 import io.rollcall.server.cluster.StartSequence;
-import io.rollcall.server.cluster.drains.ClusterDrains;
-import io.rollcall.server.cluster.drains.MaintenanceParts;
 import io.rollcall.server.cluster.settings.IneffectiveSetting;
 import io.rollcall.server.cluster.settings.SharedValue;
 import io.rollcall.server.feature.Feature;
 import io.rollcall.server.feature.NodeContext;
-import io.rollcall.server.feature.http.ProblemMapper;
+import io.rollcall.server.liveness.ClusterHolds;
+import io.rollcall.server.liveness.HoldFile;
+import io.rollcall.server.liveness.crashes.ClientRequests;
+import io.rollcall.server.liveness.crashes.CrashDetector;
+import io.rollcall.server.liveness.crashes.PortFile;
+import io.rollcall.server.maintenance.rules.ClusterRules;
+import io.rollcall.server.maintenance.rules.MaintenanceParts;
+import io.rollcall.server.maintenance.rules.Rulebook;
+import io.rollcall.server.outages.ClusterVerdicts;
+import io.rollcall.server.outages.OutagePolicy;
+import io.rollcall.server.outages.VerdictUpdates;
+import io.rollcall.server.outages.Verdicts;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.Pauses;
 import io.rollcall.server.platform.access.AccessControl;
@@ -47,15 +54,8 @@ import io.rollcall.server.platform.tls.TlsFiles;
 import io.rollcall.server.platform.tls.TlsReport;
 import io.rollcall.server.registry.EurekaPeerRequests.Sender;
 import io.rollcall.server.registry.RegistryCore;
-import io.rollcall.server.registry.crashes.ClientRequests;
-import io.rollcall.server.registry.crashes.CrashDetector;
-import io.rollcall.server.registry.crashes.PortFile;
-import io.rollcall.server.registry.drains.LastingDrains;
 import io.rollcall.server.registry.read.IdleRecompressor;
 import io.rollcall.server.registry.restart.RestartGrace;
-import io.rollcall.server.registry.verdict.OutagePolicy;
-import io.rollcall.server.registry.verdict.VerdictUpdates;
-import io.rollcall.server.registry.verdict.Verdicts;
 import io.rollcall.server.registry.watch.DeliveryTracker;
 import io.rollcall.server.registry.watch.WatchHub;
 import java.io.IOException;
@@ -81,7 +81,7 @@ public final class Node implements NodeContext, AutoCloseable {
     private final Pauses pauses;
     private final RegistryCore core;
     private final DeliveryTracker deliveries;
-    private final DrainPeers drainPeers;
+    private final DeliveryPeers deliveryPeers;
     private final ReceiptRelay receipts;
     private final OwnStanding standing;
     private final TlsFiles tls;
@@ -100,7 +100,7 @@ public final class Node implements NodeContext, AutoCloseable {
     private final RestartGrace grace;
     private final ClusterHolds holds;
     private final CrashDetector crashes;
-    private final ClusterDrains drains;
+    private final ClusterRules drains;
     private final MaintenanceParts maintenance;
     private final Verdicts verdicts;
 
@@ -149,11 +149,11 @@ public final class Node implements NodeContext, AutoCloseable {
         clock = new NodeClock(clockLoop, core.replica().expiry(), pauses, this::check);
         standing = new OwnStanding(core::announce);
         receipts = new ReceiptRelay(core.watches().receipts(), this::peers, watchLoop);
-        drainPeers = new DrainPeers(this::peers, environment::nanos);
+        deliveryPeers = new DeliveryPeers(this::peers, environment::nanos);
         deliveries = new DeliveryTracker(
                 core.watches(),
                 core.source(),
-                drainPeers,
+                deliveryPeers,
                 watchLoop,
                 environment.random().nextLong());
         recompressor = new IdleRecompressor(core.reader().eureka(), environment.loop("quiet-view"));
@@ -207,16 +207,16 @@ public final class Node implements NodeContext, AutoCloseable {
                         : Optional.empty());
         crashes = new CrashDetector(
                 config, environment, core.replica(), requests, core.registry().history(), core.reader()::holds, pauses);
-        LastingDrains rules = new LastingDrains(core.budget().heapBytes(), core::applyRules);
+        Rulebook rules = new Rulebook(core.budget().heapBytes(), core::applyRules);
         core.budget().report(Share.REGISTRY, rules::bytes);
-        drains = new ClusterDrains(core.registry(), rules, config, environment, this::peers, unsaved);
+        drains = new ClusterRules(core.registry(), rules, config, environment, this::peers, unsaved);
         maintenance = new MaintenanceParts(core, rules, drains, this::peers, deliveries, config, environment);
         parts = this.features.stream().map(feature -> feature.open(this)).toList();
         peers = parts.stream()
                 .flatMap(part -> part.peers().stream())
                 .findFirst()
                 .orElseThrow();
-        drainPeers.answerWith(deliveries);
+        deliveryPeers.answerWith(deliveries);
         receipts.answerPeers();
         holds.answerPeers();
         settings = new IneffectiveSettings(this, parts, peers);
@@ -334,7 +334,7 @@ public final class Node implements NodeContext, AutoCloseable {
         Persistence.Condition entries = persistence.condition();
         ClusterView view = peers.view();
         if (!config.get(Keys.PEERS).isEmpty()) {
-            drainPeers.check(view);
+            deliveryPeers.check(view);
             settings.exchange().check(view);
             if (isSynchronized()) {
                 standing.check(view, entries.staleBecause());

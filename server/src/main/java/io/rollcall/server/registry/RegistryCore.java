@@ -7,14 +7,13 @@ import io.rollcall.replication.record.DigestKey;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.ReplicaSettings;
-import io.rollcall.replication.replica.status.DrainedHosts;
+import io.rollcall.replication.replica.status.RuleCoverage;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.registry.EurekaPeerRequests.Sender;
 import io.rollcall.server.registry.compose.ComposedViews;
-import io.rollcall.server.registry.drains.RuleTarget;
 import io.rollcall.server.registry.history.InstanceHistory;
 import io.rollcall.server.registry.history.LossLog;
 import io.rollcall.server.registry.history.PodHistory;
@@ -23,6 +22,7 @@ import io.rollcall.server.registry.history.ReplicaHistory;
 import io.rollcall.server.registry.persistent.PersistentEntries;
 import io.rollcall.server.registry.pods.JoinedPods;
 import io.rollcall.server.registry.read.RegistryReader;
+import io.rollcall.server.registry.selectors.RuleTarget;
 import io.rollcall.server.registry.view.ViewPublisher;
 import io.rollcall.server.registry.watch.CallerTable;
 import io.rollcall.server.registry.watch.WatchHub;
@@ -151,9 +151,9 @@ public record RegistryCore(
     }
 
     /** Applies maintenance rules to all lists of the node before it returns. */
-    public void applyRules(DrainedHosts covered, Set<RuleTarget> targets) {
-        entries.drainHosts(covered);
-        replica.drainHosts(covered);
+    public void applyRules(RuleCoverage covered, Set<RuleTarget> targets) {
+        entries.applyRules(covered);
+        replica.applyRules(covered);
         views.applyToFallbacks(targets);
     }
 

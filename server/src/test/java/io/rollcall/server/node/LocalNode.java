@@ -441,8 +441,8 @@ public class LocalNode implements HttpTarget, AutoCloseable {
         time.passUntil(outcome.settled()::isDone);
     }
 
-    /** Sets the verdict of a health check, after the first round of the checks, which removes those of unchecked entries. */
-    public void verdict(InstanceKey key, InstanceStatus status) {
+    /** Sets the result of a health check, after the first round of the checks, which removes those of unchecked entries. */
+    public void healthStatus(InstanceKey key, InstanceStatus status) {
         pass(Duration.ZERO);
         replica.entryKeys().note(key, status);
     }

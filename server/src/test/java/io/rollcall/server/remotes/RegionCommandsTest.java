@@ -3,8 +3,8 @@ package io.rollcall.server.remotes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.CommandRun;
+import io.rollcall.server.api.http.RelayHeader;
 import io.rollcall.server.feature.Finding;
-import io.rollcall.server.feature.http.RelayHeader;
 import io.rollcall.server.node.Features;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.memory.Share;

@@ -54,7 +54,7 @@ public final class Failover {
      */
     public record Owner(long lastDirtyTimestamp, BooleanSupplier hasEnded) {}
 
-    private enum Verdict {
+    private enum Conclusion {
         FINAL,
         /** The server works, but another one may give a better answer. */
         TRY_ANOTHER,
@@ -196,10 +196,10 @@ public final class Failover {
                 return;
             }
             RegistryReply reply = answer.reply();
-            Verdict verdict = judge(server, request, answer);
+            Conclusion conclusion = judge(server, request, answer);
             boolean isDoubtful = doubtful.test(reply);
             doubtfulReply = isDoubtful ? reply : doubtfulReply;
-            if (verdict == Verdict.FINAL && !isDoubtful) {
+            if (conclusion == Conclusion.FINAL && !isDoubtful) {
                 end();
                 whenDone.accept(reply);
             } else if (order.hasNext()) {
@@ -218,18 +218,18 @@ public final class Failover {
     }
 
     /** Records what an answer says about its server. */
-    private Verdict judge(ServerAddress server, RegistryRequest request, Answer answer) {
+    private Conclusion judge(ServerAddress server, RegistryRequest request, Answer answer) {
         causes.note(server, request, answer);
         if (answer.reply() instanceof RegistryReply.Unreadable) {
             events.unreadableAnswers.increment();
         }
-        Verdict verdict = verdict(request, answer.reply());
-        if (verdict == Verdict.SERVER_FAILED) {
+        Conclusion conclusion = conclusion(request, answer.reply());
+        if (conclusion == Conclusion.SERVER_FAILED) {
             failed(server, LastCauses.describe(server, request, answer));
         } else {
             succeeded(server);
         }
-        return verdict;
+        return conclusion;
     }
 
     private void failed(ServerAddress server, String cause) {
@@ -254,27 +254,27 @@ public final class Failover {
         }
     }
 
-    private static Verdict verdict(RegistryRequest request, RegistryReply reply) {
+    private static Conclusion conclusion(RegistryRequest request, RegistryReply reply) {
         if (Replies.isFault(reply)) {
-            return Verdict.SERVER_FAILED;
+            return Conclusion.SERVER_FAILED;
         }
         if (Replies.isSuccess(reply)) {
-            return Verdict.FINAL;
+            return Conclusion.FINAL;
         }
         int status = Replies.refusalStatus(reply);
         if (request instanceof RegistryRequest.Drain) {
             // A Eureka server works, but does not support drains.
             boolean unsupported = status == 501 || (status < 500 && status != 429);
-            return unsupported ? Verdict.TRY_ANOTHER : Verdict.SERVER_FAILED;
+            return unsupported ? Conclusion.TRY_ANOTHER : Conclusion.SERVER_FAILED;
         }
         if (request instanceof RegistryRequest.Register) {
             // After status 400, the registration is invalid, not the server. Another server may still accept it.
-            return status == 400 ? Verdict.TRY_ANOTHER : Verdict.SERVER_FAILED;
+            return status == 400 ? Conclusion.TRY_ANOTHER : Conclusion.SERVER_FAILED;
         }
         // A Eureka server with deltas disabled answers 403.
         boolean isAnswer = status == 404
                 ? !Replies.isAlwaysFound(request)
                 : status == 403 && request instanceof RegistryRequest.FetchDelta;
-        return isAnswer ? Verdict.FINAL : Verdict.SERVER_FAILED;
+        return isAnswer ? Conclusion.FINAL : Conclusion.SERVER_FAILED;
     }
 }

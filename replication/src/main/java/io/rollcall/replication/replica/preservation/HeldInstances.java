@@ -13,7 +13,7 @@ import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.RecordWriter;
 import io.rollcall.replication.replica.state.ReplicaState;
 import io.rollcall.replication.replica.state.ReplicationCounter;
-import io.rollcall.replication.wire.PeerAnswer.Verdicts.Verdict;
+import io.rollcall.replication.wire.PeerAnswer.ClaimResults.ClaimResult;
 import io.rollcall.replication.wire.PeerRequest.Claims.Claim;
 import java.time.Duration;
 import java.util.Comparator;
@@ -207,7 +207,7 @@ public final class HeldInstances {
         return Math.max(renewedAt - duration, held.arrivedAt() + siblingsWithin);
     }
 
-    /** Takes candidates until one replaces the held instance, or until the verdict of another home is outstanding. */
+    /** Takes candidates until one replaces the held instance, or until the result of another home is outstanding. */
     private boolean replace(Lease held, Iterator<Lease> candidates, long now) {
         long earliest = earliestReplacement(held);
         while (earliest < now && candidates.hasNext()) {
@@ -216,14 +216,14 @@ public final class HeldInstances {
             if (arrival == null || !mayReplace(arrival, earliest)) {
                 continue;
             }
-            Verdict verdict = claims.ask(new Claim(candidate.key(), Duration.ofNanos(now - earliest)));
-            if (verdict == null) {
+            ClaimResult result = claims.ask(new Claim(candidate.key(), Duration.ofNanos(now - earliest)));
+            if (result == null) {
                 return false;
             }
-            if (verdict != Verdict.UNPROVEN) {
+            if (result != ClaimResult.UNPROVEN) {
                 arrival.close(state.table().self());
             }
-            if (verdict == Verdict.GRANTED) {
+            if (result == ClaimResult.GRANTED) {
                 return evictHeld(held, ReplicationCounter.HOLD_REPLACED, now);
             }
         }
@@ -250,11 +250,11 @@ public final class HeldInstances {
         int outstanding = 0;
         for (Iterator<Lease> leases = up.stream().sorted(OLDEST_FIRST).iterator();
                 leases.hasNext() && outstanding < PROBES; ) {
-            Verdict verdict = claims.ask(new Claim(leases.next().key(), Duration.ZERO));
-            if (verdict == Verdict.REFUSED) {
+            ClaimResult result = claims.ask(new Claim(leases.next().key(), Duration.ZERO));
+            if (result == ClaimResult.REFUSED) {
                 return true;
             }
-            outstanding += verdict == null ? 1 : 0;
+            outstanding += result == null ? 1 : 0;
         }
         return false;
     }

@@ -10,8 +10,8 @@ import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.ReplicaState;
 import io.rollcall.replication.wire.FromPeer;
 import io.rollcall.replication.wire.PeerAnswer;
-import io.rollcall.replication.wire.PeerAnswer.Verdicts;
-import io.rollcall.replication.wire.PeerAnswer.Verdicts.Verdict;
+import io.rollcall.replication.wire.PeerAnswer.ClaimResults;
+import io.rollcall.replication.wire.PeerAnswer.ClaimResults.ClaimResult;
 import io.rollcall.replication.wire.PeerRequest.Claims;
 import io.rollcall.replication.wire.PeerRequest.Claims.Claim;
 import java.time.Duration;
@@ -47,8 +47,8 @@ public final class ReplacementClaims {
     /** Homes with a request in flight. Each has at most one. */
     private final Set<NodeId> asked = new HashSet<>();
 
-    /** Verdicts that arrived since the last round. They count for one round only. */
-    private final Map<Asked, Verdict> answered = new HashMap<>();
+    /** Results that arrived since the last round. They count for one round only. */
+    private final Map<Asked, ClaimResult> answered = new HashMap<>();
 
     private final Map<InstanceKey, Long> retryAt = new HashMap<>();
 
@@ -70,19 +70,19 @@ public final class ReplacementClaims {
         sender = newSender;
     }
 
-    /** Returns the verdict on a listed instance. If it is null, the home is asked, and a later round has the verdict. */
+    /** Returns the result on a listed instance. If it is null, the home is asked, and a later round has the result. */
     @Nullable
-    Verdict ask(Claim claim) {
+    ClaimResult ask(Claim claim) {
         NodeId home = state.table().requireInstance(claim.key()).version().home();
         if (home.equals(state.table().self())) {
             return judge(home, claim);
         }
-        Verdict verdict = answered.get(new Asked(claim));
-        if (verdict != null) {
-            return verdict;
+        ClaimResult result = answered.get(new Asked(claim));
+        if (result != null) {
+            return result;
         }
         if (retryAt.containsKey(claim.key()) || !cluster.isAlive(home)) {
-            return Verdict.UNPROVEN;
+            return ClaimResult.UNPROVEN;
         }
         List<Claim> batch = unsent.computeIfAbsent(home, first -> new ArrayList<>());
         if (batch.size() < MAX_BATCH) {
@@ -91,7 +91,7 @@ public final class ReplacementClaims {
         return null;
     }
 
-    /** Sends the claims of this round, and forgets its verdicts. */
+    /** Sends the claims of this round, and forgets its results. */
     void endRound() {
         long now = state.now();
         answered.clear();
@@ -107,14 +107,14 @@ public final class ReplacementClaims {
     /** Processes the answer of a home to these claims; null if there is none. */
     public void ended(NodeId home, Claims claims, @Nullable FromPeer<PeerAnswer> answer) {
         asked.remove(home);
-        List<Verdict> verdicts = answer == null ? List.of() : ((Verdicts) answer.message()).verdicts();
+        List<ClaimResult> results = answer == null ? List.of() : ((ClaimResults) answer.message()).results();
         for (int i = 0; i < claims.claims().size(); i++) {
             Claim claim = claims.claims().get(i);
-            Verdict verdict = verdicts.size() == claims.claims().size() ? verdicts.get(i) : Verdict.UNPROVEN;
-            if (verdict == Verdict.UNPROVEN) {
+            ClaimResult result = results.size() == claims.claims().size() ? results.get(i) : ClaimResult.UNPROVEN;
+            if (result == ClaimResult.UNPROVEN) {
                 retryLater(claim.key());
             } else {
-                answered.put(new Asked(claim), verdict);
+                answered.put(new Asked(claim), result);
             }
         }
     }
@@ -133,20 +133,20 @@ public final class ReplacementClaims {
 
     // At the home
 
-    public Verdicts judge(NodeId claimant, Claims claims) {
-        return new Verdicts(
+    public ClaimResults judge(NodeId claimant, Claims claims) {
+        return new ClaimResults(
                 claims.claims().stream().map(claim -> judge(claimant, claim)).toList());
     }
 
-    private Verdict judge(NodeId claimant, Claim claim) {
+    private ClaimResult judge(NodeId claimant, Claim claim) {
         LiveInstance instance = state.live().listed(claim.key());
         if (instance == null || instance.status() != InstanceStatus.UP || !hasRenewedForALease(instance.lease())) {
-            return Verdict.UNPROVEN;
+            return ClaimResult.UNPROVEN;
         }
         Arrival arrival = instance.lease().arrival();
         return arrival != null && state.now() - arrival.at() <= claim.within().toNanos() && arrival.grantTo(claimant)
-                ? Verdict.GRANTED
-                : Verdict.REFUSED;
+                ? ClaimResult.GRANTED
+                : ClaimResult.REFUSED;
     }
 
     private boolean hasRenewedForALease(Lease lease) {

@@ -77,7 +77,7 @@ public record InstancePublisher(
                 lease,
                 state.wallMillis(),
                 action,
-                state.live().drainedHosts().covers().test(key, encoded));
+                state.live().coverage().covers().test(key, encoded));
     }
 
     /** Starts the retention time of a tombstone or override that was stored. */

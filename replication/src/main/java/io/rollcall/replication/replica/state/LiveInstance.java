@@ -5,7 +5,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.lease.Lease;
-import io.rollcall.replication.replica.status.DrainedHosts;
+import io.rollcall.replication.replica.status.RuleCoverage;
 
 /**
  * An instance as this node shows it: its statement, its override, and its lease. An entry that is kept elsewhere is
@@ -16,7 +16,7 @@ import io.rollcall.replication.replica.status.DrainedHosts;
  * @param overriddenStatus the status that an operator set, UNKNOWN if none
  * @param lastUpdatedMillis when this node recorded the last change, milliseconds since the epoch
  * @param action the type of that change
- * @param isHostDrained whether {@link DrainedHosts} covers the instance. Only {@link #withHostDrain} puts that into
+ * @param isInMaintenance whether {@link RuleCoverage} covers the instance. Only {@link #withMaintenance} puts that into
  *     the status
  */
 public record LiveInstance(
@@ -28,7 +28,7 @@ public record LiveInstance(
         Lease lease,
         long lastUpdatedMillis,
         ActionType action,
-        boolean isHostDrained) {
+        boolean isInMaintenance) {
 
     public LiveInstance(
             InstanceKey key,
@@ -43,8 +43,8 @@ public record LiveInstance(
     }
 
     /** Returns the instance for readers. Writes must not use it, or the host's drain would get into a record. */
-    public LiveInstance withHostDrain() {
-        return isHostDrained && status == InstanceStatus.UP
+    public LiveInstance withMaintenance() {
+        return isInMaintenance && status == InstanceStatus.UP
                 ? new LiveInstance(
                         key,
                         kind,
@@ -61,19 +61,19 @@ public record LiveInstance(
     /** Returns this instance as the list of changes shows it after its removal. */
     public LiveInstance deleted(long nowMillis) {
         return new LiveInstance(
-                key, kind, encoded, status, overriddenStatus, lease, nowMillis, ActionType.DELETED, isHostDrained);
+                key, kind, encoded, status, overriddenStatus, lease, nowMillis, ActionType.DELETED, isInMaintenance);
     }
 
     /** Whether the instance is out of service. A drained instance that shuts down may have the status DOWN. */
     public boolean isDrained() {
-        return isHostDrained
+        return isInMaintenance
                 || status == InstanceStatus.OUT_OF_SERVICE
                 || overriddenStatus == InstanceStatus.OUT_OF_SERVICE;
     }
 
     /** Whether the instance must be published again, because its maintenance has begun or ended. */
-    public boolean isChangedBy(DrainedHosts hosts) {
-        return hosts.changes(key, encoded, isHostDrained);
+    public boolean isChangedBy(RuleCoverage hosts) {
+        return hosts.changes(key, encoded, isInMaintenance);
     }
 
     public LiveInstance modified() {
@@ -86,7 +86,7 @@ public record LiveInstance(
                 lease,
                 lastUpdatedMillis,
                 ActionType.MODIFIED,
-                isHostDrained);
+                isInMaintenance);
     }
 
     /** Not DOWN, because Spring's health endpoint shows the listed status, and probes would restart a living process. */
@@ -100,7 +100,7 @@ public record LiveInstance(
                 lease,
                 lastUpdatedMillis,
                 action,
-                isHostDrained);
+                isInMaintenance);
     }
 
     public boolean isSkipped() {
@@ -113,14 +113,14 @@ public record LiveInstance(
 
     public LiveInstance withEncoded(EncodedInstance other) {
         return new LiveInstance(
-                key, kind, other, status, overriddenStatus, lease, lastUpdatedMillis, action, isHostDrained);
+                key, kind, other, status, overriddenStatus, lease, lastUpdatedMillis, action, isInMaintenance);
     }
 
     /** Whether the two differ at most in the time and type of their last change, and in their lease. */
     boolean isSame(LiveInstance other) {
         return kind == other.kind
                 && status == other.status
-                && isHostDrained == other.isHostDrained
+                && isInMaintenance == other.isInMaintenance
                 && overriddenStatus == other.overriddenStatus
                 && encoded.equals(other.encoded);
     }

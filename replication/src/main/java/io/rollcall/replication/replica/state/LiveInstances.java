@@ -3,7 +3,7 @@ package io.rollcall.replication.replica.state;
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.record.NodeId;
-import io.rollcall.replication.replica.status.DrainedHosts;
+import io.rollcall.replication.replica.status.RuleCoverage;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -39,7 +39,7 @@ public final class LiveInstances {
 
     private long lastUnnamedAt;
 
-    private DrainedHosts drainedHosts = DrainedHosts.NONE;
+    private RuleCoverage coverage = RuleCoverage.NONE;
 
     /** A live instance that is not listed, hidden since a time of the running clock. */
     public record Hidden(LiveInstance instance, NodeId home, long since) {}
@@ -87,13 +87,13 @@ public final class LiveInstances {
         return hidden;
     }
 
-    public DrainedHosts drainedHosts() {
-        return drainedHosts;
+    public RuleCoverage coverage() {
+        return coverage;
     }
 
     /** Returns the instances that the caller must publish again. */
-    public List<InstanceKey> drainHosts(DrainedHosts next) {
-        drainedHosts = next;
+    public List<InstanceKey> applyRules(RuleCoverage next) {
+        coverage = next;
         return Stream.concat(listed.values().stream(), hidden.values().stream().map(Hidden::instance))
                 .filter(each -> each.isChangedBy(next))
                 .map(LiveInstance::key)

@@ -44,7 +44,7 @@ public final class ShownInstances implements ChangeListener {
         if (keeps || before != null) {
             bytes.addAndGet((keeps ? footprint(now) : 0) - (before == null ? 0 : footprint(before)));
         }
-        readers.changed(now.withHostDrain());
+        readers.changed(now.withMaintenance());
     }
 
     private static LiveInstance overlaid(LiveInstance stated, List<OperatorValue> over) {
@@ -63,12 +63,12 @@ public final class ShownInstances implements ChangeListener {
                 stated.lease(),
                 stated.lastUpdatedMillis(),
                 stated.action(),
-                stated.isHostDrained());
+                stated.isInMaintenance());
     }
 
     /** Returns a listed instance as readers see it. */
     public LiveInstance of(LiveInstance stated) {
-        return shown.getOrDefault(stated.key(), stated).withHostDrain();
+        return shown.getOrDefault(stated.key(), stated).withMaintenance();
     }
 
     /** The heap of the second copy that an instance with values has. */

@@ -34,7 +34,7 @@ public final class StatusRules {
      * The first table of docs/status.md.
      *
      * @param statement with the operator's values, if they are to count
-     * @param health the verdict of a health check; null if there is none
+     * @param health the health status of a health check; null if there is none
      */
     public static InstanceStatus shown(
             EncodedInstance statement, @Nullable InstanceStatus override, @Nullable InstanceStatus health) {

@@ -1,16 +1,16 @@
 package io.rollcall.server.cli.cluster;
 
+import io.rollcall.server.api.ClusterDocument;
+import io.rollcall.server.api.RaftDocument;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.TextTable;
 import io.rollcall.server.cli.doctor.RunningNode;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.cli.remote.NodeCommand;
 import io.rollcall.server.cluster.RemoteReport;
+import io.rollcall.server.diagnosis.findings.NodeReport;
 import io.rollcall.server.feature.Finding;
 import io.rollcall.server.platform.logging.Words;
-import io.rollcall.server.protocol.v1.document.ClusterDocument;
-import io.rollcall.server.protocol.v1.document.RaftDocument;
-import io.rollcall.server.protocol.v1.findings.NodeReport;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;

@@ -1,14 +1,14 @@
 package io.rollcall.server.cli.cluster;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.server.api.EvictionDocument;
+import io.rollcall.server.api.EvictionDocument.SilentNodes;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.TextTable;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.cli.remote.NodeCommand;
 import io.rollcall.server.platform.logging.Words;
-import io.rollcall.server.protocol.v1.document.EvictionDocument;
-import io.rollcall.server.protocol.v1.document.EvictionDocument.SilentNodes;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.HashSet;

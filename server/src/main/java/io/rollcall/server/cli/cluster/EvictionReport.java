@@ -1,11 +1,11 @@
 package io.rollcall.server.cli.cluster;
 
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.api.EvictionDocument;
+import io.rollcall.server.api.EvictionDocument.Application;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.cli.remote.SelectionPages;
 import io.rollcall.server.platform.logging.Words;
-import io.rollcall.server.protocol.v1.document.EvictionDocument;
-import io.rollcall.server.protocol.v1.document.EvictionDocument.Application;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.HashMap;

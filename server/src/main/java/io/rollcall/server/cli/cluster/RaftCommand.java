@@ -1,13 +1,13 @@
 package io.rollcall.server.cli.cluster;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.server.api.RaftDocument;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.Terminal;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.cli.remote.NodeCommand;
 import io.rollcall.server.platform.http.reply.ProblemCode;
-import io.rollcall.server.protocol.v1.document.RaftDocument;
 import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;

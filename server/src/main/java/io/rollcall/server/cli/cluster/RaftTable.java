@@ -1,11 +1,11 @@
 package io.rollcall.server.cli.cluster;
 
+import io.rollcall.server.api.RaftDocument;
+import io.rollcall.server.api.RaftDocument.Member;
 import io.rollcall.server.cli.console.PrintedText;
 import io.rollcall.server.cli.console.TextTable;
+import io.rollcall.server.diagnosis.findings.RaftRules;
 import io.rollcall.server.platform.logging.Words;
-import io.rollcall.server.protocol.v1.document.RaftDocument;
-import io.rollcall.server.protocol.v1.document.RaftDocument.Member;
-import io.rollcall.server.protocol.v1.findings.RaftRules;
 import java.io.PrintWriter;
 import java.util.Objects;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package io.rollcall.server.cli.cluster;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.backup.RestorePlan;
 import io.rollcall.server.cli.console.CommandFailedException;
-import io.rollcall.server.protocol.v1.backup.RestorePlan;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.stream.Collectors;

@@ -1,6 +1,12 @@
 package io.rollcall.server.cli.cluster;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.server.api.ClusterDocument;
+import io.rollcall.server.api.RestoreDocument;
+import io.rollcall.server.backup.BackupEntry;
+import io.rollcall.server.backup.BackupReader;
+import io.rollcall.server.backup.BackupReader.Head;
+import io.rollcall.server.backup.RestorePlan;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.remote.BackupConnection;
@@ -10,12 +16,6 @@ import io.rollcall.server.platform.files.TextFile;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
-import io.rollcall.server.protocol.v1.backup.BackupEntry;
-import io.rollcall.server.protocol.v1.backup.BackupReader;
-import io.rollcall.server.protocol.v1.backup.BackupReader.Head;
-import io.rollcall.server.protocol.v1.backup.RestorePlan;
-import io.rollcall.server.protocol.v1.document.ClusterDocument;
-import io.rollcall.server.protocol.v1.document.RestoreDocument;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,13 +1,13 @@
 package io.rollcall.server.cli.cluster;
 
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.backup.BackupReader;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.remote.BackupConnection;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.cli.remote.NodeCommand;
 import io.rollcall.server.platform.files.SyncedFile;
-import io.rollcall.server.protocol.v1.backup.BackupReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.channels.Channels;

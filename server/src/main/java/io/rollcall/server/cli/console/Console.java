@@ -1,7 +1,7 @@
 package io.rollcall.server.cli.console;
 
+import io.rollcall.server.api.Documents;
 import io.rollcall.server.platform.logging.ControlCharacters;
-import io.rollcall.server.protocol.v1.document.Documents;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -2,9 +2,9 @@ package io.rollcall.server.cli.doctor;
 
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.feature.Finding;
+import io.rollcall.server.outages.VerdictDocument;
+import io.rollcall.server.outages.VerdictKind;
 import io.rollcall.server.platform.logging.Words;
-import io.rollcall.server.protocol.v1.document.VerdictDocument;
-import io.rollcall.server.registry.verdict.VerdictKind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

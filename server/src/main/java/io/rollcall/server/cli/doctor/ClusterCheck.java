@@ -1,8 +1,8 @@
 package io.rollcall.server.cli.doctor;
 
+import io.rollcall.server.api.AddressesDocument;
+import io.rollcall.server.diagnosis.findings.AddressFindings;
 import io.rollcall.server.feature.Finding;
-import io.rollcall.server.protocol.v1.document.AddressesDocument;
-import io.rollcall.server.protocol.v1.findings.AddressFindings;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.rollcall.server.cli.doctor;
 
 import io.rollcall.server.feature.Finding;
-import io.rollcall.server.registry.crashes.PortCoverage;
+import io.rollcall.server.liveness.crashes.PortCoverage;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,8 @@
 package io.rollcall.server.cli.doctor;
 
 import ch.qos.logback.classic.Level;
+import io.rollcall.server.api.AddressesDocument;
+import io.rollcall.server.api.Documents;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.JsonOption;
@@ -13,13 +15,11 @@ import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.cli.serve.NodeProcess;
 import io.rollcall.server.cli.serve.SettingsCommand;
 import io.rollcall.server.feature.Finding;
+import io.rollcall.server.outages.VerdictDocument;
 import io.rollcall.server.platform.config.CommandVariable;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.logging.Words;
-import io.rollcall.server.protocol.v1.document.AddressesDocument;
-import io.rollcall.server.protocol.v1.document.Documents;
-import io.rollcall.server.protocol.v1.document.VerdictDocument;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

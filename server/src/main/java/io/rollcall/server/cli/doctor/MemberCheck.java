@@ -1,10 +1,10 @@
 package io.rollcall.server.cli.doctor;
 
 import io.rollcall.raft.model.Member;
+import io.rollcall.server.api.RaftDocument;
 import io.rollcall.server.feature.Finding;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
-import io.rollcall.server.protocol.v1.document.RaftDocument;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

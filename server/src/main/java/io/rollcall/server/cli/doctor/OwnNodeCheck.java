@@ -1,5 +1,6 @@
 package io.rollcall.server.cli.doctor;
 
+import io.rollcall.server.api.ClusterDocument;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.OptionValue;
 import io.rollcall.server.cli.remote.NodeAccess;
@@ -10,7 +11,6 @@ import io.rollcall.server.node.HttpAddress;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.config.Keys;
-import io.rollcall.server.protocol.v1.document.ClusterDocument;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

@@ -1,10 +1,10 @@
 package io.rollcall.server.cli.doctor;
 
+import io.rollcall.server.api.ClusterDocument;
+import io.rollcall.server.api.ProtectionDocument;
+import io.rollcall.server.api.RaftDocument;
 import io.rollcall.server.cli.remote.NodeClient;
-import io.rollcall.server.protocol.v1.document.ClusterDocument;
-import io.rollcall.server.protocol.v1.document.ProtectionDocument;
-import io.rollcall.server.protocol.v1.document.RaftDocument;
-import io.rollcall.server.protocol.v1.findings.NodeReport;
+import io.rollcall.server.diagnosis.findings.NodeReport;
 import java.util.stream.Collectors;
 
 /** A node that a command has asked, with its answers. */

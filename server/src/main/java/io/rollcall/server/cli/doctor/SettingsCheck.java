@@ -1,14 +1,14 @@
 package io.rollcall.server.cli.doctor;
 
+import io.rollcall.server.api.AddressesDocument;
+import io.rollcall.server.api.ClusterDocument;
 import io.rollcall.server.cluster.settings.IneffectiveSetting;
 import io.rollcall.server.cluster.settings.SettingDifferences;
 import io.rollcall.server.cluster.settings.SharedValue;
+import io.rollcall.server.diagnosis.findings.NodeRules;
 import io.rollcall.server.feature.Finding;
 import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.Keys;
-import io.rollcall.server.protocol.v1.document.AddressesDocument;
-import io.rollcall.server.protocol.v1.document.ClusterDocument;
-import io.rollcall.server.protocol.v1.findings.NodeRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,11 +2,11 @@ package io.rollcall.server.cli.export;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.rollcall.client.wire.Json;
+import io.rollcall.server.api.http.JsonResponse;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.remote.RegistryAddress;
 import io.rollcall.server.feature.ServerReader;
-import io.rollcall.server.feature.http.JsonResponse;
 import io.rollcall.server.protocol.nacos.mapping.CopyMark;
 import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
 import io.rollcall.server.protocol.nacos.mapping.NacosJson;

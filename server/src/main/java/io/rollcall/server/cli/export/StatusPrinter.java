@@ -1,9 +1,9 @@
 package io.rollcall.server.cli.export;
 
+import io.rollcall.server.api.Documents;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.nacos.mapping.ServiceName;
-import io.rollcall.server.protocol.v1.document.Documents;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;

@@ -1,13 +1,13 @@
 package io.rollcall.server.cli.instances;
 
+import io.rollcall.server.api.ApplicationDocument;
+import io.rollcall.server.api.OverviewDocument;
 import io.rollcall.server.cli.console.TextTable;
 import io.rollcall.server.cli.remote.KnownNames;
 import io.rollcall.server.cli.remote.NodeClient;
+import io.rollcall.server.diagnosis.why.Borrowed;
+import io.rollcall.server.outages.VerdictDocument;
 import io.rollcall.server.platform.logging.Words;
-import io.rollcall.server.protocol.v1.document.ApplicationDocument;
-import io.rollcall.server.protocol.v1.document.OverviewDocument;
-import io.rollcall.server.protocol.v1.document.VerdictDocument;
-import io.rollcall.server.protocol.v1.why.Borrowed;
 import java.io.PrintWriter;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
 package io.rollcall.server.cli.instances;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.server.api.CallersDocument;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.TextTable;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.cli.remote.NodeCommand;
 import io.rollcall.server.platform.logging.Words;
-import io.rollcall.server.protocol.v1.document.CallersDocument;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.rollcall.server.cli.instances;
 
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.remote.InstanceClient;
+import io.rollcall.server.diagnosis.why.InstanceFacts;
 import io.rollcall.server.platform.logging.Words;
-import io.rollcall.server.protocol.v1.why.InstanceFacts;
 import picocli.CommandLine.Command;
 
 @Command(

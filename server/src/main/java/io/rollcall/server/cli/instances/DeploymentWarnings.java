@@ -2,8 +2,8 @@ package io.rollcall.server.cli.instances;
 
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.remote.NodeClient;
+import io.rollcall.server.outages.VerdictDocument;
 import io.rollcall.server.platform.logging.Words;
-import io.rollcall.server.protocol.v1.document.VerdictDocument;
 
 /** The warnings of the commands that stop calls without the checks of {@code maintenance}. None changes an exit code. */
 record DeploymentWarnings(Console console) {

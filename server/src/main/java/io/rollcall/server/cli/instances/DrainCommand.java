@@ -1,12 +1,12 @@
 package io.rollcall.server.cli.instances;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.server.api.DrainDocument;
+import io.rollcall.server.api.InstanceDocument;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.OptionValue;
 import io.rollcall.server.cli.remote.InstanceClient;
-import io.rollcall.server.protocol.v1.document.InstanceDocument;
-import io.rollcall.server.protocol.v1.document.drains.DrainDocument;
 import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

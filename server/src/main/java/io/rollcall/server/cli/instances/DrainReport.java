@@ -1,7 +1,7 @@
 package io.rollcall.server.cli.instances;
 
+import io.rollcall.server.api.DrainDocument;
 import io.rollcall.server.platform.logging.Words;
-import io.rollcall.server.protocol.v1.document.drains.DrainDocument;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

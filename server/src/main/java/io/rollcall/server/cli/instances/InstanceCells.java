@@ -1,9 +1,9 @@
 package io.rollcall.server.cli.instances;
 
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.api.ListedInstance;
+import io.rollcall.server.api.SelectionDocument.Located;
 import io.rollcall.server.cli.console.PrintedText;
-import io.rollcall.server.protocol.v1.document.ListedInstance;
-import io.rollcall.server.protocol.v1.document.SelectionDocument.Located;
 
 /** The cells of an instance in the tables that span applications. */
 public final class InstanceCells {

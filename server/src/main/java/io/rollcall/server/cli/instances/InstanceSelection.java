@@ -1,5 +1,8 @@
 package io.rollcall.server.cli.instances;
 
+import io.rollcall.server.api.MaintenanceRuleDocument;
+import io.rollcall.server.api.SelectionDocument;
+import io.rollcall.server.api.SelectionDocument.Located;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.JsonOption;
@@ -11,10 +14,7 @@ import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.cli.remote.SelectionPages;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.platform.network.Placement;
-import io.rollcall.server.protocol.v1.document.MaintenanceRuleDocument;
-import io.rollcall.server.protocol.v1.document.SelectionDocument;
-import io.rollcall.server.protocol.v1.document.SelectionDocument.Located;
-import io.rollcall.server.protocol.v1.hosts.InstanceSelector;
+import io.rollcall.server.registry.selectors.InstanceSelector;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.rollcall.server.cli.instances;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.server.api.NamespacesDocument;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.TextTable;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.cli.remote.NodeCommand;
-import io.rollcall.server.protocol.v1.document.NamespacesDocument;
 import picocli.CommandLine.Command;
 
 @Command(

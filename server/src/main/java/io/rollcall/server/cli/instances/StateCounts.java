@@ -1,8 +1,8 @@
 package io.rollcall.server.cli.instances;
 
+import io.rollcall.server.api.ApplicationDocument;
+import io.rollcall.server.api.ListedInstance;
 import io.rollcall.server.platform.logging.Words;
-import io.rollcall.server.protocol.v1.document.ApplicationDocument;
-import io.rollcall.server.protocol.v1.document.ListedInstance;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;

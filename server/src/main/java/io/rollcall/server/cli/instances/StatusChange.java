@@ -1,12 +1,12 @@
 package io.rollcall.server.cli.instances;
 
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.server.api.InstanceDocument;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.JsonOption;
 import io.rollcall.server.cli.console.PrintedText;
 import io.rollcall.server.cli.remote.InstanceClient;
 import io.rollcall.server.cli.remote.NodeOptions;
-import io.rollcall.server.protocol.v1.document.InstanceDocument;
 import java.util.function.Function;
 
 /** Removes an override, and prints the status that results from a change. */

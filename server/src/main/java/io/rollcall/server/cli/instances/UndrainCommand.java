@@ -1,12 +1,12 @@
 package io.rollcall.server.cli.instances;
 
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.server.api.InstanceDocument;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.remote.InstanceClient;
 import io.rollcall.server.cli.remote.MaintenanceNotes;
 import io.rollcall.server.platform.logging.Words;
-import io.rollcall.server.protocol.v1.document.InstanceDocument;
 import picocli.CommandLine.Command;
 
 @Command(

@@ -1,5 +1,7 @@
 package io.rollcall.server.cli.login;
 
+import io.rollcall.server.api.Documents;
+import io.rollcall.server.api.SignInDocuments;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.Subcommand;
@@ -9,8 +11,6 @@ import io.rollcall.server.cli.remote.SavedLogins;
 import io.rollcall.server.platform.config.CommandVariable;
 import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.logging.Words;
-import io.rollcall.server.protocol.v1.document.Documents;
-import io.rollcall.server.protocol.v1.document.SignInDocuments;
 import io.rollcall.server.protocol.v1.signin.Pkce;
 import java.io.IOException;
 import java.net.URLEncoder;

@@ -1,12 +1,12 @@
 package io.rollcall.server.cli.maintenance;
 
+import io.rollcall.server.api.MaintenanceRuleDocument;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.TextTable;
 import io.rollcall.server.cli.remote.MaintenanceNotes;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.cli.remote.NodeCommand;
 import io.rollcall.server.platform.logging.Words;
-import io.rollcall.server.protocol.v1.document.MaintenanceRuleDocument;
 import java.util.List;
 import java.util.Objects;
 import picocli.CommandLine.Command;

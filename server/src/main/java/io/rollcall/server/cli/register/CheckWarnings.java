@@ -1,12 +1,12 @@
 package io.rollcall.server.cli.register;
 
 import io.rollcall.client.model.Instance;
+import io.rollcall.server.api.InstanceDocument;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.platform.config.checks.CheckSpec;
 import io.rollcall.server.platform.logging.Words;
-import io.rollcall.server.protocol.v1.document.InstanceDocument;
 import java.time.Duration;
 import java.util.Map;
 

@@ -1,9 +1,9 @@
 package io.rollcall.server.cli.remote;
 
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.api.ListedInstance;
+import io.rollcall.server.api.MaintenanceRuleDocument;
 import io.rollcall.server.cli.console.Console;
-import io.rollcall.server.protocol.v1.document.ListedInstance;
-import io.rollcall.server.protocol.v1.document.MaintenanceRuleDocument;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;

@@ -1,6 +1,6 @@
 package io.rollcall.server.cli.remote;
 
-import io.rollcall.server.protocol.v1.document.SelectionDocument;
+import io.rollcall.server.api.SelectionDocument;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,13 +1,13 @@
 package io.rollcall.server.cli.why;
 
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.api.CallersDocument;
+import io.rollcall.server.api.OutageDocument;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.cli.why.ApplicationReport.Findings;
+import io.rollcall.server.outages.VerdictDocument;
 import io.rollcall.server.platform.logging.Words;
-import io.rollcall.server.protocol.v1.document.CallersDocument;
-import io.rollcall.server.protocol.v1.document.OutageDocument;
-import io.rollcall.server.protocol.v1.document.VerdictDocument;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.rollcall.server.cli.why;
 
+import io.rollcall.server.api.ClusterDocument;
+import io.rollcall.server.api.HistoryDocument;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.platform.logging.Words;
-import io.rollcall.server.protocol.v1.document.ClusterDocument;
-import io.rollcall.server.protocol.v1.document.HistoryDocument;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

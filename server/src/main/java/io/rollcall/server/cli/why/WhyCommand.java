@@ -1,12 +1,12 @@
 package io.rollcall.server.cli.why;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.server.api.HistoryDocument;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.remote.InstanceClient;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.cli.remote.NodeCommand;
-import io.rollcall.server.protocol.v1.document.HistoryDocument;
 import io.rollcall.server.registry.compose.Ranking;
 import java.io.PrintWriter;
 import java.time.Instant;

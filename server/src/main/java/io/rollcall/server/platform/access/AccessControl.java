@@ -76,8 +76,8 @@ public record AccessControl(
     }
 
     /** The login of a request; null for an anonymous sender. An expired token never gives fewer rights than no token. */
-    public @Nullable Login loginOf(Verdict verdict) {
-        return verdict instanceof Verdict.Known known
+    public @Nullable Login loginOf(Authentication authentication) {
+        return authentication instanceof Authentication.Known known
                         && !(admitsAnonymous && known.login().identity().hasExpired())
                 ? known.login()
                 : null;

@@ -50,18 +50,18 @@ public final class Credentials {
         return proofs;
     }
 
-    /** The verdict on a header that was checked before; null if {@link #check} must decide. */
-    public @Nullable Verdict find(byte[] buffer, int start, int end) {
+    /** The result on a header that was checked before; null if {@link #check} must decide. */
+    public @Nullable Authentication find(byte[] buffer, int start, int end) {
         HeaderHash hash = HeaderHash.of(buffer, start, end);
         AccessFile.Entry entry = known.checked(hash);
-        return entry == null ? proofs.find(hash) : new Verdict.Known(entry);
+        return entry == null ? proofs.find(hash) : new Authentication.Known(entry);
     }
 
     /** Checks a header. Completes at once, unless it has a user-chosen password or a JWT that is not cached yet. */
-    public CompletableFuture<Verdict> check(String header, InetAddress address) {
+    public CompletableFuture<Authentication> check(String header, InetAddress address) {
         SentCredentials sent = SentCredentials.parse(header);
         if (sent == null) {
-            return CompletableFuture.completedFuture(Verdict.Refused.UNKNOWN);
+            return CompletableFuture.completedFuture(Authentication.Refused.UNKNOWN);
         }
         KnownCallers now = known;
         HeaderHash hash = sent.hash();
@@ -74,14 +74,14 @@ public final class Credentials {
         }
 
         if (entry != null) {
-            return CompletableFuture.completedFuture(new Verdict.Known(entry));
+            return CompletableFuture.completedFuture(new Authentication.Known(entry));
         }
         String name = sent.name();
         if (name == null) {
             return checkToken(LoginTokens.Use.PAGE, sent.secret(), address);
         }
         return now.chosen(name).isEmpty()
-                ? CompletableFuture.completedFuture(Verdict.Refused.UNKNOWN)
+                ? CompletableFuture.completedFuture(Authentication.Refused.UNKNOWN)
                 : passwords.check(new WrongPasswords.Source(address, name), sent, hash);
     }
 
@@ -130,17 +130,17 @@ public final class Credentials {
     }
 
     /** Checks a token of this cluster or of an issuer. Completes at once, unless it is a JWT that is not cached yet. */
-    public CompletableFuture<Verdict> checkToken(LoginTokens.Use use, String token, InetAddress address) {
+    public CompletableFuture<Authentication> checkToken(LoginTokens.Use use, String token, InetAddress address) {
         if (use == LoginTokens.Use.PAGE && token.startsWith(LoginTokens.SIGN_IN)) {
             return CompletableFuture.completedFuture(tokens.proof(token)
                     .map(proofs::checkSignIn)
-                    .orElseGet(() -> Verdict.RefusedProof.invalid(
+                    .orElseGet(() -> Authentication.RefusedProof.invalid(
                             "the sign-in is damaged, or was not signed with this node's key; sign in again")));
         }
         AccessFile.Entry entry = tokens.owner(use, token, known);
         return entry == null
                 ? proofs.checkJwt(token, address)
-                : CompletableFuture.completedFuture(new Verdict.Known(entry));
+                : CompletableFuture.completedFuture(new Authentication.Known(entry));
     }
 
     /** Sets the keys of tokens and of {@link #fileDigests}. The first one signs tokens. Call it before the node starts. */
@@ -151,21 +151,21 @@ public final class Credentials {
     }
 
     /** Decides on a request that has neither a password nor a token. */
-    public Verdict checkCertificate(ProofLogins.@Nullable Held certificate) {
-        return certificate == null ? Verdict.Refused.NOTHING_SENT : proofs.check(certificate);
+    public Authentication checkCertificate(ProofLogins.@Nullable Held certificate) {
+        return certificate == null ? Authentication.Refused.NOTHING_SENT : proofs.check(certificate);
     }
 
     /** Checks an earlier login again, against the current time, keys, CAs and access file. */
-    public Verdict recheck(Login login) {
+    public Authentication recheck(Login login) {
         if (login instanceof Login.ByProof proven) {
             return proofs.check(proven.held());
         }
         AccessFile.Entry current = known.current((AccessFile.Entry) login);
-        return current == null ? Verdict.Refused.UNKNOWN : new Verdict.Known(current);
+        return current == null ? Authentication.Refused.UNKNOWN : new Authentication.Known(current);
     }
 
     public boolean mayStillRead(Login login, Namespace namespace) {
-        return recheck(login) instanceof Verdict.Known now
+        return recheck(login) instanceof Authentication.Known now
                 && now.login().identity().mayRead(namespace);
     }
 }

@@ -16,7 +16,7 @@ final class PasswordChecks {
     private final Supplier<KnownCallers> known;
     private final Loop thread;
     private final WrongPasswords wrong;
-    private final Map<HeaderHash, CompletableFuture<Verdict>> waiting = new HashMap<>();
+    private final Map<HeaderHash, CompletableFuture<Authentication>> waiting = new HashMap<>();
 
     PasswordChecks(Supplier<KnownCallers> known, Loop thread) {
         this.known = known;
@@ -25,37 +25,37 @@ final class PasswordChecks {
     }
 
     /** Checks a password. Requests with the same one share the check. */
-    synchronized CompletableFuture<Verdict> check(Source source, SentCredentials sent, HeaderHash hash) {
-        CompletableFuture<Verdict> running = waiting.get(hash);
+    synchronized CompletableFuture<Authentication> check(Source source, SentCredentials sent, HeaderHash hash) {
+        CompletableFuture<Authentication> running = waiting.get(hash);
         if (running != null) {
             return running;
         }
         if (wrong.isWrong(hash, known.get().chosen(source.name()))) {
-            return CompletableFuture.completedFuture(Verdict.Refused.UNKNOWN);
+            return CompletableFuture.completedFuture(Authentication.Refused.UNKNOWN);
         }
         if (waiting.size() == MOST_WAITING) {
-            return CompletableFuture.completedFuture(Verdict.Refused.BUSY);
+            return CompletableFuture.completedFuture(Authentication.Refused.BUSY);
         }
         if (!wrong.mayTry(source, hash)) {
-            return CompletableFuture.completedFuture(Verdict.Refused.TOO_MANY_WRONG);
+            return CompletableFuture.completedFuture(Authentication.Refused.TOO_MANY_WRONG);
         }
-        CompletableFuture<Verdict> result = new CompletableFuture<>();
+        CompletableFuture<Authentication> result = new CompletableFuture<>();
         waiting.put(hash, result);
         thread.execute(() -> {
-            Verdict verdict = Verdict.Refused.UNKNOWN;
+            Authentication authentication = Authentication.Refused.UNKNOWN;
             try {
-                verdict = compare(source, sent, hash);
+                authentication = compare(source, sent, hash);
             } finally {
                 synchronized (this) {
                     waiting.remove(hash);
                 }
-                result.complete(verdict);
+                result.complete(authentication);
             }
         });
         return result;
     }
 
-    private Verdict compare(Source source, SentCredentials sent, HeaderHash hash) {
+    private Authentication compare(Source source, SentCredentials sent, HeaderHash hash) {
         KnownCallers now = known.get();
         List<AccessFile.Entry> lines = now.chosen(source.name());
         for (AccessFile.Entry line : lines) {
@@ -66,12 +66,12 @@ final class PasswordChecks {
                 }
                 // The file may have changed meanwhile.
                 AccessFile.Entry current = known.get().current(line);
-                return current == null ? Verdict.Refused.UNKNOWN : new Verdict.Known(current);
+                return current == null ? Authentication.Refused.UNKNOWN : new Authentication.Known(current);
             }
         }
         synchronized (this) {
             wrong.wasWrong(hash, lines);
         }
-        return Verdict.Refused.UNKNOWN;
+        return Authentication.Refused.UNKNOWN;
     }
 }

@@ -43,7 +43,7 @@ public final class ProofLogins {
     /** Guarded by this. The timer runs only while tokens are remembered. */
     private boolean hasTimer;
 
-    /** A proof that the node keeps for later requests, with its last verdict. Thread-safe. */
+    /** A proof that the node keeps for later requests, with its last result. Thread-safe. */
     public static final class Held {
         /** The heap overhead of a proof, including its cache entry. */
         private static final int BASE_BYTES = 480;
@@ -60,15 +60,15 @@ public final class ProofLogins {
             this.check = check;
         }
 
-        /** The approximate heap of the proof and its last verdict. */
+        /** The approximate heap of the proof and its last result. */
         public int heapBytes() {
             Decision decision = last;
             return decision == null ? heapBytesWith(null) : decision.heapBytes;
         }
 
-        private int heapBytesWith(@Nullable Verdict verdict) {
+        private int heapBytesWith(@Nullable Authentication authentication) {
             int bytes = BASE_BYTES + proof.heapBytes();
-            if (verdict instanceof Verdict.Known known) {
+            if (authentication instanceof Authentication.Known known) {
                 for (RoleGrant grant : known.login().identity().forKeepAlive().grants()) {
                     bytes += GRANT_BYTES
                             + grant.roleText().length()
@@ -77,13 +77,14 @@ public final class ProofLogins {
                                             + grant.namespaces().size());
                 }
             }
-            return verdict instanceof Verdict.RefusedProof refused
+            return authentication instanceof Authentication.RefusedProof refused
                     ? bytes + 2 * refused.cause().length()
                     : bytes;
         }
     }
 
-    private record Decision(ProofRules rules, ProofStanding.Valid standing, Verdict verdict, int heapBytes) {}
+    private record Decision(
+            ProofRules rules, ProofStanding.Valid standing, Authentication authentication, int heapBytes) {}
 
     /** @param verifier null on a node without issuers */
     ProofLogins(AccessFile file, @Nullable TokenVerifier verifier, InstantSource wall, Loop loop, HeapBudget budget) {
@@ -117,28 +118,28 @@ public final class ProofLogins {
     }
 
     /** Checks that a token, certificate or sign-in is still valid, and finds the rights that its owner has now. */
-    public Verdict check(Held held) {
+    public Authentication check(Held held) {
         ProofStanding standing = held.check.at(wall.instant());
         if (!(standing instanceof ProofStanding.Valid valid)) {
-            return Verdict.RefusedProof.invalid(((ProofStanding.Invalid) standing).cause());
+            return Authentication.RefusedProof.invalid(((ProofStanding.Invalid) standing).cause());
         }
         ProofRules now = rules;
         Decision last = held.last;
         if (last == null || last.rules != now || last.standing != valid) {
-            Verdict verdict = now.identity(held.proof, valid)
-                    .<Verdict>map(identity -> new Verdict.Known(new Login.ByProof(identity, held)))
+            Authentication authentication = now.identity(held.proof, valid)
+                    .<Authentication>map(identity -> new Authentication.Known(new Login.ByProof(identity, held)))
                     .orElseGet(() -> now.refusal(held.proof, valid));
-            last = new Decision(now, valid, verdict, held.heapBytesWith(verdict));
+            last = new Decision(now, valid, authentication, held.heapBytesWith(authentication));
             held.last = last;
         }
-        return last.verdict;
+        return last.authentication;
     }
 
     /** Checks the proof of a sign-in. It stays valid until it expires, even if the issuer's keys change. */
-    public Verdict checkSignIn(Proof proof) {
+    public Authentication checkSignIn(Proof proof) {
         // The access file may still have the lines of a removed issuer.
         if (verifier == null || !verifier.sources().contains(proof.source())) {
-            return Verdict.RefusedProof.invalid(
+            return Authentication.RefusedProof.invalid(
                     "the sign-in is from issuer " + proof.source() + ", which the setting issuers lacks");
         }
         return check(new Held(
@@ -159,51 +160,51 @@ public final class ProofLogins {
         return rules.matching(proof);
     }
 
-    /** The verdict on a remembered token; null if it must be verified. */
+    /** The result on a remembered token; null if it must be verified. */
     @Nullable
-    Verdict find(HeaderHash hash) {
+    Authentication find(HeaderHash hash) {
         Held held = tokens.getIfPresent(hash);
-        Verdict verdict = held == null ? null : check(held);
-        return verdict == null || verdict.isInvalidProof() ? null : verdict;
+        Authentication authentication = held == null ? null : check(held);
+        return authentication == null || authentication.isInvalidProof() ? null : authentication;
     }
 
     /** Checks a text that may be a JWT. Completes at once if the token is cached. */
-    CompletableFuture<Verdict> checkJwt(String token, InetAddress sender) {
+    CompletableFuture<Authentication> checkJwt(String token, InetAddress sender) {
         // A JWT begins with "e", the Base64 of an opening brace. It also has dots, which generated secrets lack.
         if (verifier == null || !token.startsWith("e") || !token.contains(".")) {
-            return CompletableFuture.completedFuture(Verdict.Refused.UNKNOWN);
+            return CompletableFuture.completedFuture(Authentication.Refused.UNKNOWN);
         }
         if (token.length() > LONGEST_TOKEN) {
             return CompletableFuture.completedFuture(
-                    Verdict.RefusedProof.invalid("the token has more than " + LONGEST_TOKEN + " characters"));
+                    Authentication.RefusedProof.invalid("the token has more than " + LONGEST_TOKEN + " characters"));
         }
         HeaderHash hash = new SentCredentials(null, token).hash();
-        Verdict known = find(hash);
+        Authentication known = find(hash);
         return known != null
                 ? CompletableFuture.completedFuture(known)
-                : verifier.verify(token, sender).thenApply(result -> verdict(hash, result));
+                : verifier.verify(token, sender).thenApply(result -> authentication(hash, result));
     }
 
-    private Verdict verdict(HeaderHash hash, TokenVerifier.Result result) {
+    private Authentication authentication(HeaderHash hash, TokenVerifier.Result result) {
         if (result instanceof TokenVerifier.Verified verified) {
             return remember(hash, verified);
         }
         return result instanceof TokenVerifier.Unavailable unavailable
-                ? new Verdict.RefusedProof(Verdict.RefusedProof.Kind.UNAVAILABLE, "", unavailable.cause())
-                : Verdict.RefusedProof.invalid(((TokenVerifier.Invalid) result).cause());
+                ? new Authentication.RefusedProof(Authentication.RefusedProof.Kind.UNAVAILABLE, "", unavailable.cause())
+                : Authentication.RefusedProof.invalid(((TokenVerifier.Invalid) result).cause());
     }
 
-    private synchronized Verdict remember(HeaderHash hash, TokenVerifier.Verified verified) {
+    private synchronized Authentication remember(HeaderHash hash, TokenVerifier.Verified verified) {
         List<String> tested = rules.claims(verified.proof().source());
         Proof proof =
                 verified.proof().only((claim, value) -> tested.contains(claim) || claim.equals(Proof.GROUPS_LEFT_OUT));
         Held held = new Held(proof, verified.check());
-        Verdict verdict = check(held);
-        if (!verdict.isInvalidProof()) {
+        Authentication authentication = check(held);
+        if (!authentication.isInvalidProof()) {
             tokens.put(hash, held);
             trim();
         }
-        return verdict;
+        return authentication;
     }
 
     /** Drops unused tokens, and shrinks the cache if other shares of the heap budget need the space. */

@@ -82,13 +82,13 @@ final class ProofRules {
      * Explains why {@link #identity} found no rights. The message names the caller's claim values, but does not reveal
      * the values that the access file expects.
      */
-    Verdict.RefusedProof refusal(Proof proof, ProofStanding.Valid standing) {
+    Authentication.RefusedProof refusal(Proof proof, ProofStanding.Valid standing) {
         if (standing == ProofStanding.Valid.IN_GRACE) {
-            return Verdict.RefusedProof.invalid(
+            return Authentication.RefusedProof.invalid(
                     "the token has expired, and grace applies only to the roles read and register");
         }
         if (standing == ProofStanding.Valid.KEEP_ALIVE) {
-            return Verdict.RefusedProof.invalid(
+            return Authentication.RefusedProof.invalid(
                     "the token has expired, and grace applies only to the role register while the issuer serves its keys");
         }
         List<String> claims =
@@ -109,8 +109,8 @@ final class ProofRules {
         if (!proof.values(Proof.GROUPS_LEFT_OUT).isEmpty()) {
             seen = "too many groups; use app roles";
         }
-        return new Verdict.RefusedProof(
-                Verdict.RefusedProof.Kind.NO_LINE,
+        return new Authentication.RefusedProof(
+                Authentication.RefusedProof.Kind.NO_LINE,
                 name,
                 "no line of the access file matches '" + name + "'" + (seen.isEmpty() ? "" : ", who has " + seen));
     }

@@ -3,7 +3,7 @@ package io.rollcall.server.protocol.consul;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.rollcall.client.wire.Namespace;
-import io.rollcall.server.feature.http.JsonResponse;
+import io.rollcall.server.api.http.JsonResponse;
 import io.rollcall.server.platform.memory.Grant;
 import io.rollcall.server.registry.read.BlockValues;
 import io.rollcall.server.registry.read.CallerList;

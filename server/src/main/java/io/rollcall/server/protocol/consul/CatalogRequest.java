@@ -3,7 +3,7 @@ package io.rollcall.server.protocol.consul;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.Namespace;
-import io.rollcall.server.feature.http.AcceptedTypes;
+import io.rollcall.server.api.http.AcceptedTypes;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.route.ContextPath;
 import java.time.Duration;

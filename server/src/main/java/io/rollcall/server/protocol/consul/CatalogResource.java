@@ -1,8 +1,8 @@
 package io.rollcall.server.protocol.consul;
 
+import io.rollcall.server.api.http.HttpCallers;
+import io.rollcall.server.api.http.Refusals;
 import io.rollcall.server.feature.NodeContext;
-import io.rollcall.server.feature.http.HttpCallers;
-import io.rollcall.server.feature.http.Refusals;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.connections.ConnectionMemory;
 import io.rollcall.server.platform.http.connections.HangUps;

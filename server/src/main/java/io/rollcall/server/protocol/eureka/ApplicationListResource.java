@@ -2,7 +2,7 @@ package io.rollcall.server.protocol.eureka;
 
 import io.rollcall.client.internal.http.HttpTransport;
 import io.rollcall.client.wire.Namespace;
-import io.rollcall.server.feature.http.RelayHeader;
+import io.rollcall.server.api.http.RelayHeader;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.guard.Admission;

@@ -1,6 +1,6 @@
 package io.rollcall.server.protocol.eureka;
 
-import io.rollcall.server.feature.http.Refusals;
+import io.rollcall.server.api.http.Refusals;
 import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.registry.Outcome;

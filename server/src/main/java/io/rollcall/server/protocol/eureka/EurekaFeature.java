@@ -1,8 +1,8 @@
 package io.rollcall.server.protocol.eureka;
 
+import io.rollcall.server.api.http.HttpCallers;
 import io.rollcall.server.feature.Feature;
 import io.rollcall.server.feature.NodeContext;
-import io.rollcall.server.feature.http.HttpCallers;
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.access.AuditLog;
 import io.rollcall.server.platform.config.Keys;

@@ -2,7 +2,7 @@ package io.rollcall.server.protocol.eureka;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.server.feature.http.HttpCallers;
+import io.rollcall.server.api.http.HttpCallers;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.platform.http.route.FastPath;

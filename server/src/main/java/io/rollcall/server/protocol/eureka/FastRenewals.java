@@ -1,7 +1,7 @@
 package io.rollcall.server.protocol.eureka;
 
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.server.feature.http.HttpCallers;
+import io.rollcall.server.api.http.HttpCallers;
 import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.platform.http.route.FastPath;
 import io.rollcall.server.platform.http.route.RawPath;

@@ -1,7 +1,7 @@
 package io.rollcall.server.protocol.eureka;
 
 import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.server.feature.http.AcceptedTypes;
+import io.rollcall.server.api.http.AcceptedTypes;
 import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.reply.Reply;

@@ -1,10 +1,10 @@
 package io.rollcall.server.protocol.metrics;
 
+import io.rollcall.server.liveness.crashes.CrashDetector;
 import io.rollcall.server.platform.measurement.Metric;
 import io.rollcall.server.platform.measurement.MetricGroup;
 import io.rollcall.server.platform.measurement.MetricPage;
 import io.rollcall.server.platform.network.PortConnector;
-import io.rollcall.server.registry.crashes.CrashDetector;
 import java.util.Locale;
 
 /** The connects to ephemeral instances. */

@@ -15,7 +15,8 @@ record HealthCheckMetrics(PersistentEntries entries) implements MetricGroup {
                 "registry_probe_results_total",
                 "Results of health checks; the node could not run those that are untried",
                 "result");
-        Metric verdicts = page.counter("registry_probe_verdicts_total", "Changes of health that this node published");
+        Metric healthStatuses =
+                page.counter("registry_probe_verdicts_total", "Changes of health that this node published");
         Metric problems = page.counter(
                 "registry_probe_problems_total",
                 "Health checks that health.allow refused (refused), that waited for a free slot (overdue) or that this"
@@ -27,7 +28,7 @@ record HealthCheckMetrics(PersistentEntries entries) implements MetricGroup {
             for (String result : new String[] {"good", "bad", "untried"}) {
                 results.add(counters.getOrDefault("health." + result, 0L), result);
             }
-            verdicts.add(counters.getOrDefault("health.told", 0L));
+            healthStatuses.add(counters.getOrDefault("health.told", 0L));
             for (String problem : new String[] {"refused", "overdue", "untried"}) {
                 problems.add(counters.getOrDefault("health." + problem, 0L), problem);
             }

@@ -1,6 +1,6 @@
 package io.rollcall.server.protocol.metrics;
 
-import io.rollcall.server.feature.http.AcceptedTypes;
+import io.rollcall.server.api.http.AcceptedTypes;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.guard.Admission;

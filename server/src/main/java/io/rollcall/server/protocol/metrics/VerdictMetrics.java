@@ -1,13 +1,13 @@
 package io.rollcall.server.protocol.metrics;
 
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.outages.ApplicationVerdict;
+import io.rollcall.server.outages.Verdicts;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.measurement.Metric;
 import io.rollcall.server.platform.measurement.MetricGroup;
 import io.rollcall.server.platform.measurement.MetricPage;
 import io.rollcall.server.registry.read.RegistryReader;
-import io.rollcall.server.registry.verdict.ApplicationVerdict;
-import io.rollcall.server.registry.verdict.Verdicts;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

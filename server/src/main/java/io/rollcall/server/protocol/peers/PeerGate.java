@@ -43,14 +43,14 @@ public final class PeerGate {
         this.hellosFullAtNanos = nanos.getAsLong();
     }
 
-    public sealed interface Verdict {}
+    public sealed interface Decision {}
 
-    public record Refused(PeerRefusal why) implements Verdict {}
+    public record Refused(PeerRefusal why) implements Decision {}
 
     /** An accepted hello. The credentials are the value of {@link PeerHeaders#AUTHENTICATION_INFO}. */
-    public record Welcome(String credentials) implements Verdict {}
+    public record Welcome(String credentials) implements Decision {}
 
-    public record Passed(Session session, long number) implements Verdict {
+    public record Passed(Session session, long number) implements Decision {
         public NodeId peer() {
             return session.peer();
         }
@@ -88,7 +88,7 @@ public final class PeerGate {
         return session.numbers().isFree(PeerHeaders.number(parts[1])) ? null : refuse(PeerRefusal.NUMBER);
     }
 
-    public Verdict hello(Head head) {
+    public Decision hello(Head head) {
         String[] parts = PeerHeaders.parts(head.authorization, 2);
         NodeId peer = PeerHeaders.node(head.node);
         if (parts == null || peer == null || !head.isPlainPost()) {
@@ -103,7 +103,7 @@ public final class PeerGate {
         return refuse(PeerRefusal.SECRET);
     }
 
-    private Verdict welcome(byte[] known, NodeId peer, String nonce) {
+    private Decision welcome(byte[] known, NodeId peer, String nonce) {
         if (sessions.hasNonce(nonce)) {
             // A repeated nonce is a replayed hello.
             return refuse(PeerRefusal.NUMBER);
@@ -132,7 +132,7 @@ public final class PeerGate {
     }
 
     /** Authenticates a complete request, with the body as transferred, and marks its number as used. */
-    public Verdict authenticate(Head head, byte[] body) {
+    public Decision authenticate(Head head, byte[] body) {
         String[] parts = PeerHeaders.parts(head.authorization, 3);
         NodeId sender = PeerHeaders.node(head.node);
         if (parts == null || sender == null || !head.isPlainPost()) {

@@ -83,10 +83,10 @@ public record PeerResource(@Nullable PeerGate gate, Handler answers) implements 
     @Path(PeerHeaders.HELLO)
     @RoutePolicy(role = Role.PEER, pool = WorkerPool.PEERS, body = BodyLimit.NONE)
     public Reply hello(Request request, byte[] body) {
-        PeerGate.Verdict verdict = requiredGate().hello(head(request));
-        return verdict instanceof PeerGate.Welcome welcome
+        PeerGate.Decision decision = requiredGate().hello(head(request));
+        return decision instanceof PeerGate.Welcome welcome
                 ? Reply.of(204, PeerHeaders.welcome(welcome.credentials()), body)
-                : refusal(((PeerGate.Refused) verdict).why());
+                : refusal(((PeerGate.Refused) decision).why());
     }
 
     @AnyMethod
@@ -94,9 +94,9 @@ public record PeerResource(@Nullable PeerGate gate, Handler answers) implements 
     @RoutePolicy(role = Role.PEER, pool = WorkerPool.PEERS, body = BodyLimit.PEER)
     public Reply message(Request request, byte[] body) {
         PeerGate.Head head = head(request);
-        PeerGate.Verdict verdict = requiredGate().authenticate(head, body);
-        if (!(verdict instanceof PeerGate.Passed passed)) {
-            return refusal(((PeerGate.Refused) verdict).why());
+        PeerGate.Decision decision = requiredGate().authenticate(head, body);
+        if (!(decision instanceof PeerGate.Passed passed)) {
+            return refusal(((PeerGate.Refused) decision).why());
         }
         Answer answer = answer(request, head, passed, body);
         PackedBody packed = answer.body;

@@ -1,6 +1,6 @@
 package io.rollcall.server.protocol.v1;
 
-import static io.rollcall.server.protocol.v1.document.Documents.textOrNull;
+import static io.rollcall.server.api.Documents.textOrNull;
 
 import io.rollcall.client.tls.CertificateNames;
 import io.rollcall.client.wire.Namespace;
@@ -11,8 +11,11 @@ import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.cluster.KnownNode;
 import io.rollcall.replication.wire.Releases;
+import io.rollcall.server.api.ClusterDocument;
+import io.rollcall.server.api.Documents;
 import io.rollcall.server.cluster.ClusterReport;
 import io.rollcall.server.cluster.EurekaReport;
+import io.rollcall.server.diagnosis.findings.FallbackRisks;
 import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.access.Identity;
@@ -27,8 +30,6 @@ import io.rollcall.server.platform.issuers.Issuers;
 import io.rollcall.server.platform.logging.StandardStreams;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
-import io.rollcall.server.protocol.v1.document.ClusterDocument;
-import io.rollcall.server.protocol.v1.document.Documents;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;

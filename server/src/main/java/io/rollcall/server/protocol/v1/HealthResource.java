@@ -1,7 +1,7 @@
 package io.rollcall.server.protocol.v1;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.rollcall.server.feature.http.JsonResponse;
+import io.rollcall.server.api.http.JsonResponse;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.NodeState;
 import io.rollcall.server.platform.http.NotReadyReason;

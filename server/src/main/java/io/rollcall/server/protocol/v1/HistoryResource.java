@@ -1,17 +1,17 @@
 package io.rollcall.server.protocol.v1;
 
-import static io.rollcall.server.protocol.v1.document.Documents.textOrNull;
+import static io.rollcall.server.api.Documents.textOrNull;
 
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.server.feature.http.HttpCallers;
+import io.rollcall.server.api.AddressesDocument;
+import io.rollcall.server.api.Documents;
+import io.rollcall.server.api.HistoryDocument;
+import io.rollcall.server.api.http.HttpCallers;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.route.ContextPath;
 import io.rollcall.server.platform.http.route.InstanceRequest;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
-import io.rollcall.server.protocol.v1.document.AddressesDocument;
-import io.rollcall.server.protocol.v1.document.Documents;
-import io.rollcall.server.protocol.v1.document.HistoryDocument;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.history.EventDetail;
 import io.rollcall.server.registry.history.InstanceAddress;

@@ -6,14 +6,14 @@ import io.rollcall.client.model.Port;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.server.cluster.drains.MaintenanceParts;
+import io.rollcall.server.api.ListedInstance;
 import io.rollcall.server.feature.NodeContext;
+import io.rollcall.server.maintenance.documents.RuleDocuments;
+import io.rollcall.server.maintenance.rules.MaintenanceParts;
+import io.rollcall.server.maintenance.rules.MaintenanceRule;
 import io.rollcall.server.platform.memory.MappedList;
-import io.rollcall.server.protocol.v1.document.ListedInstance;
-import io.rollcall.server.protocol.v1.document.drains.RuleDocuments;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.compose.Origin;
-import io.rollcall.server.registry.drains.LastingDrain;
 import io.rollcall.server.registry.health.CheckState;
 import io.rollcall.server.registry.holds.Holds;
 import io.rollcall.server.registry.holds.Liveness;
@@ -52,7 +52,7 @@ public final class InstanceReport {
         InstanceStatus health = persistent ? registry.health(shown.key()) : null;
         boolean isHeld = holds.contains(shown.key()) || shown.isSkipped();
         // The reader of a borrowed instance may have no rights in its namespace.
-        List<LastingDrain> rules = Origin.isMarked(instance) ? List.of() : maintenance.rulesCovering(shown);
+        List<MaintenanceRule> rules = Origin.isMarked(instance) ? List.of() : maintenance.rulesCovering(shown);
         return new ListedInstance(
                 shown.key().id(),
                 shown.status().name(),

@@ -1,6 +1,6 @@
 package io.rollcall.server.protocol.v1;
 
-import static io.rollcall.server.protocol.v1.document.Documents.textOrNull;
+import static io.rollcall.server.api.Documents.textOrNull;
 
 import com.fasterxml.jackson.databind.node.POJONode;
 import com.fasterxml.jackson.databind.util.RawValue;
@@ -9,14 +9,14 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.api.Documents;
+import io.rollcall.server.api.InstanceDocument;
 import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.logging.Words;
-import io.rollcall.server.protocol.v1.document.Documents;
-import io.rollcall.server.protocol.v1.document.InstanceDocument;
 import io.rollcall.server.registry.Mode;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.health.CheckState;
@@ -146,7 +146,7 @@ public final class InstanceResponses {
                 check.says(),
                 findings == null ? null : findings.goods(),
                 findings == null ? null : findings.bads(),
-                findings == null ? null : findings.verdictFor().toMillis(),
+                findings == null ? null : findings.healthStatusFor().toMillis(),
                 findings == null ? null : findings.delay().toMillis(),
                 check.isPending(),
                 check.permittedBy());

@@ -1,14 +1,14 @@
 package io.rollcall.server.protocol.v1;
 
-import io.rollcall.server.feature.http.Parameters;
+import io.rollcall.server.api.Documents;
+import io.rollcall.server.api.NamespacesDocument;
+import io.rollcall.server.api.http.Parameters;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.route.Scope;
 import io.rollcall.server.platform.http.workers.WorkerPool;
-import io.rollcall.server.protocol.v1.document.Documents;
-import io.rollcall.server.protocol.v1.document.NamespacesDocument;
 import io.rollcall.server.registry.read.RegistryReader;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;

@@ -1,18 +1,18 @@
 package io.rollcall.server.protocol.v1;
 
+import io.rollcall.server.diagnosis.callers.CallersResource;
 import io.rollcall.server.feature.Feature;
 import io.rollcall.server.feature.NodeContext;
+import io.rollcall.server.maintenance.rounds.MaintenanceResource;
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.http.workers.WorkerPool;
-import io.rollcall.server.protocol.v1.callers.CallersResource;
-import io.rollcall.server.protocol.v1.eviction.EvictionResource;
-import io.rollcall.server.protocol.v1.hosts.HostsResource;
-import io.rollcall.server.protocol.v1.hosts.SelectionResource;
-import io.rollcall.server.protocol.v1.maintenance.MaintenanceResource;
+import io.rollcall.server.protocol.v1.operators.EvictionResource;
+import io.rollcall.server.protocol.v1.operators.HostsResource;
+import io.rollcall.server.protocol.v1.operators.OutageResource;
+import io.rollcall.server.protocol.v1.operators.RetirementResource;
+import io.rollcall.server.protocol.v1.operators.SelectionResource;
 import io.rollcall.server.protocol.v1.signin.SignInResource;
-import io.rollcall.server.protocol.v1.why.OutageResource;
-import io.rollcall.server.protocol.v1.why.RetirementResource;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.read.RegistryReader;
 import io.rollcall.server.registry.view.RegistryView.Part;

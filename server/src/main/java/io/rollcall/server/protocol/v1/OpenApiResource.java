@@ -1,6 +1,6 @@
 package io.rollcall.server.protocol.v1;
 
-import io.rollcall.server.feature.http.JsonResponse;
+import io.rollcall.server.api.http.JsonResponse;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.route.ContextPath;
 import io.rollcall.server.platform.http.route.RoutePolicy;

@@ -4,9 +4,11 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.api.ApplicationDocument;
+import io.rollcall.server.api.Documents;
+import io.rollcall.server.api.http.JsonResponse;
+import io.rollcall.server.api.http.Parameters;
 import io.rollcall.server.feature.NodeContext;
-import io.rollcall.server.feature.http.JsonResponse;
-import io.rollcall.server.feature.http.Parameters;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.reply.ProblemCode;
@@ -14,8 +16,6 @@ import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.platform.memory.PinnedList;
-import io.rollcall.server.protocol.v1.document.ApplicationDocument;
-import io.rollcall.server.protocol.v1.document.Documents;
 import io.rollcall.server.registry.health.CheckState;
 import io.rollcall.server.registry.read.CallerList;
 import io.rollcall.server.registry.read.RegistryReader;
@@ -87,7 +87,7 @@ public record OverviewResource(NodeContext node, RegistryReader reader, HistoryR
 
     private boolean isNotable(LiveInstance shown) {
         return shown.status() != InstanceStatus.UP
-                || shown.isHostDrained()
+                || shown.isInMaintenance()
                 || shown.isRemembered()
                 || reader.holds().contains(shown.key())
                 || (shown.kind().isPersistent()

@@ -2,14 +2,14 @@ package io.rollcall.server.protocol.v1;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.api.DocumentCodec;
+import io.rollcall.server.api.Documents;
+import io.rollcall.server.api.HistoryDocument;
 import io.rollcall.server.cluster.PeerQuestion;
 import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
-import io.rollcall.server.protocol.v1.document.DocumentCodec;
-import io.rollcall.server.protocol.v1.document.Documents;
-import io.rollcall.server.protocol.v1.document.HistoryDocument;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;

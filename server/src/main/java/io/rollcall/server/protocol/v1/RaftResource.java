@@ -1,13 +1,15 @@
 package io.rollcall.server.protocol.v1;
 
-import static io.rollcall.server.protocol.v1.document.Documents.textOrNull;
+import static io.rollcall.server.api.Documents.textOrNull;
 
 import io.rollcall.raft.PersistentStore;
 import io.rollcall.raft.model.GroupView.MemberView;
 import io.rollcall.raft.model.Member;
 import io.rollcall.raft.model.MembershipResult;
 import io.rollcall.raft.model.StoreStatus;
-import io.rollcall.server.feature.http.Refusals;
+import io.rollcall.server.api.Documents;
+import io.rollcall.server.api.RaftDocument;
+import io.rollcall.server.api.http.Refusals;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.http.reply.Problem;
@@ -15,8 +17,6 @@ import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
-import io.rollcall.server.protocol.v1.document.Documents;
-import io.rollcall.server.protocol.v1.document.RaftDocument;
 import io.rollcall.server.registry.Outcome;
 import io.rollcall.server.registry.persistent.PersistentEntries;
 import jakarta.ws.rs.DELETE;

@@ -2,10 +2,10 @@ package io.rollcall.server.protocol.v1;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
-import io.rollcall.server.feature.http.HttpCallers;
-import io.rollcall.server.feature.http.JsonResponse;
-import io.rollcall.server.feature.http.Refusals;
-import io.rollcall.server.feature.http.RequestBodies;
+import io.rollcall.server.api.http.HttpCallers;
+import io.rollcall.server.api.http.JsonResponse;
+import io.rollcall.server.api.http.Refusals;
+import io.rollcall.server.api.http.RequestBodies;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.guard.Admission;
 import io.rollcall.server.platform.http.route.BodyLimit;

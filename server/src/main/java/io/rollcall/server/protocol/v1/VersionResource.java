@@ -1,12 +1,12 @@
 package io.rollcall.server.protocol.v1;
 
+import io.rollcall.server.api.Documents;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.route.Scope;
 import io.rollcall.server.platform.http.workers.WorkerPool;
 import io.rollcall.server.platform.release.Commit;
 import io.rollcall.server.platform.release.Release;
-import io.rollcall.server.protocol.v1.document.Documents;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;

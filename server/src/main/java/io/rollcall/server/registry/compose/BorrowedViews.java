@@ -3,7 +3,7 @@ package io.rollcall.server.registry.compose;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.config.Fallbacks;
-import io.rollcall.server.registry.drains.RuleTarget;
+import io.rollcall.server.registry.selectors.RuleTarget;
 import io.rollcall.server.registry.view.ApplicationView;
 import io.rollcall.server.registry.view.Block;
 import io.rollcall.server.registry.view.RegistryView;

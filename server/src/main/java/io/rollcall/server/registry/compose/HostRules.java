@@ -2,8 +2,8 @@ package io.rollcall.server.registry.compose;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.server.registry.drains.RuleTarget;
-import io.rollcall.server.registry.drains.TargetIndex;
+import io.rollcall.server.registry.selectors.RuleTarget;
+import io.rollcall.server.registry.selectors.TargetIndex;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

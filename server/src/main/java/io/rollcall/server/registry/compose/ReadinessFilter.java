@@ -185,6 +185,6 @@ final class ReadinessFilter {
                 from.lease(),
                 from.lastUpdatedMillis(),
                 from.action(),
-                from.isHostDrained());
+                from.isInMaintenance());
     }
 }

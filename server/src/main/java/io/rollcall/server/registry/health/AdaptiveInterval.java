@@ -5,11 +5,11 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The delay between two dials of an entry. A result that contradicts the verdict shortens it, so that a change is
- * confirmed quickly. A long run of results that agree with the verdict extends it. Immutable.
+ * The delay between two dials of an entry. A result that contradicts the health status shortens it, so that a change is
+ * confirmed quickly. A long run of results that agree with the health status extends it. Immutable.
  *
  * @param delay time until the next dial, without jitter
- * @param agreeing consecutive results that agreed with the verdict
+ * @param agreeing consecutive results that agreed with the health status
  */
 record AdaptiveInterval(Duration interval, Duration delay, int agreeing) {
     static final int MAX_SPEED_UP = 4;

@@ -30,10 +30,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Schedules the health checks of persistent entries, and publishes a verdict where it differs from the stored one.
+ * Schedules the health checks of persistent entries, and publishes a health status where it differs from the stored one.
  *
  * <p>Each node checks the entries that it is responsible for. A node that takes over an entry starts with the stored
- * verdict and changes it only by results of its own.
+ * health status and changes it only by results of its own.
  *
  * <p>Public methods are thread-safe. All work runs on the loop and never blocks it. When an entry changes, is removed
  * or moves to another node, the number of its dial becomes invalid, and a late result is dropped.
@@ -61,7 +61,7 @@ public final class CheckScheduler {
     private final CheckAdmission admission;
     private final String self;
     private final Supplier<Set<String>> readyNodes;
-    private final VerdictStore verdicts;
+    private final HealthStore healthStatuses;
 
     /** Modified only on the loop; readable from any thread. */
     private final Map<InstanceKey, EntryCheck> entries = new ConcurrentHashMap<>();
@@ -109,7 +109,7 @@ public final class CheckScheduler {
             CheckSettings settings,
             String self,
             Supplier<Set<String>> readyNodes,
-            VerdictStore verdicts) {
+            HealthStore healthStatuses) {
         this.loop = loop;
         this.random = random;
         this.dialer = dialer;
@@ -118,7 +118,7 @@ public final class CheckScheduler {
         this.admission = new CheckAdmission(settings, lookup, loop);
         this.self = self;
         this.readyNodes = readyNodes;
-        this.verdicts = verdicts;
+        this.healthStatuses = healthStatuses;
         for (String event : List.of("dial", "refused", "overdue", "told", "good", "bad", "untried")) {
             counters.put("health." + event, 0L);
         }
@@ -156,7 +156,7 @@ public final class CheckScheduler {
         assign(List.of(entry));
     }
 
-    /** Removes an entry. The caller removes its verdict. */
+    /** Removes an entry. The caller removes its health status. */
     public void entryGone(InstanceKey key) {
         change(() -> {
             EntryCheck entry = entries.remove(key);
@@ -227,7 +227,7 @@ public final class CheckScheduler {
                     followed.add(entry);
                 }
             } else if (!entry.isMine()) {
-                entry.take(self, verdicts.get(entry.key), loop.nanos());
+                entry.take(self, healthStatuses.get(entry.key), loop.nanos());
                 withdrawIfUnchecked(entry);
                 if (entry.isDialled()) {
                     added.add(entry);
@@ -244,18 +244,18 @@ public final class CheckScheduler {
         }
     }
 
-    /** Removes the verdict of an entry that is no longer checked. Otherwise it could stay DOWN forever. */
+    /** Removes the health status of an entry that is no longer checked. Otherwise it could stay DOWN forever. */
     private void withdrawIfUnchecked(EntryCheck entry) {
         if (entry.isMine() && !entry.isDialled()) {
             publish(entry, null);
         }
     }
 
-    /** Stores a verdict if it differs from the stored one, which another node may have written. */
-    private void publish(EntryCheck entry, @Nullable InstanceStatus verdict) {
-        if (verdicts.get(entry.key) != verdict) {
+    /** Stores a health status if it differs from the stored one, which another node may have written. */
+    private void publish(EntryCheck entry, @Nullable InstanceStatus healthStatus) {
+        if (healthStatuses.get(entry.key) != healthStatus) {
             count("told");
-            verdicts.put(entry.key, verdict);
+            healthStatuses.put(entry.key, healthStatus);
         }
     }
 
@@ -364,9 +364,9 @@ public final class CheckScheduler {
         try {
             count(result.kind().name().toLowerCase(Locale.ROOT));
             entry.addResult(result, loop.nanos());
-            InstanceStatus verdict = entry.verdict();
-            if (verdict != null) {
-                publish(entry, verdict);
+            InstanceStatus healthStatus = entry.healthStatus();
+            if (healthStatus != null) {
+                publish(entry, healthStatus);
             }
         } finally {
             scheduleNext(entry);

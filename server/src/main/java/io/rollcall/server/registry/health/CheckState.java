@@ -41,12 +41,12 @@ public record CheckState(
     /**
      * The results of the health check at this node.
      *
-     * @param verdictFor the time since the verdict changed, or since this node took over the check if that was later
+     * @param healthStatusFor the time since the health status changed, or since this node took over the check if that was later
      * @param delay the current interval between two attempts, without jitter
      */
     public record Findings(
-            @Nullable InstanceStatus verdict,
-            Duration verdictFor,
+            @Nullable InstanceStatus healthStatus,
+            Duration healthStatusFor,
             @Nullable Duration lastResultAgo,
             int goods,
             int bads,

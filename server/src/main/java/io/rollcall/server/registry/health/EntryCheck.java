@@ -24,9 +24,9 @@ final class EntryCheck {
     /** Number of the current dial: scheduled, waiting or running. Results of other dials are obsolete. */
     private long dialNumber;
 
-    private HealthVerdict verdict = HealthVerdict.startingFrom(null);
+    private HealthTally healthStatus = HealthTally.startingFrom(null);
     private AdaptiveInterval interval = AdaptiveInterval.of(CheckTiming.DEFAULT.interval());
-    private long verdictSince;
+    private long healthStatusSince;
     private @Nullable Event last;
     /** Why the allow list refuses the target; null if it does not. */
     private @Nullable CheckProblem refusal;
@@ -129,7 +129,7 @@ final class EntryCheck {
         node = responsible;
     }
 
-    /** Assigns the check to this node, which starts with the stored verdict. */
+    /** Assigns the check to this node, which starts with the stored health status. */
     synchronized void take(String self, @Nullable InstanceStatus stored, long now) {
         end();
         if (node != null && !node.equals(self)) {
@@ -138,8 +138,8 @@ final class EntryCheck {
         }
         mine = true;
         node = self;
-        verdict = HealthVerdict.startingFrom(stored);
-        verdictSince = now;
+        healthStatus = HealthTally.startingFrom(stored);
+        healthStatusSince = now;
         last = null;
         if (plan instanceof CheckPlan.Checked checked) {
             interval = AdaptiveInterval.of(checked.spec().timing().interval());
@@ -164,18 +164,18 @@ final class EntryCheck {
         last = new Event(result.words(), now);
         if (result.kind() != CheckResult.Kind.UNTRIED && plan instanceof CheckPlan.Checked checked) {
             boolean good = result.kind() == CheckResult.Kind.GOOD;
-            HealthVerdict before = verdict;
-            verdict = before.after(good, checked.spec().thresholds());
-            if (verdict.status() != before.status()) {
-                verdictSince = now;
+            HealthTally before = healthStatus;
+            healthStatus = before.after(good, checked.spec().thresholds());
+            if (healthStatus.status() != before.status()) {
+                healthStatusSince = now;
             }
-            interval = interval.after(verdict.status() == (good ? InstanceStatus.UP : InstanceStatus.DOWN));
+            interval = interval.after(healthStatus.status() == (good ? InstanceStatus.UP : InstanceStatus.DOWN));
         }
     }
 
     @Nullable
-    InstanceStatus verdict() {
-        return verdict.status();
+    InstanceStatus healthStatus() {
+        return healthStatus.status();
     }
 
     /** Time until the next dial, without jitter. */
@@ -229,11 +229,11 @@ final class EntryCheck {
 
     private CheckState.Findings findings(long now) {
         return new CheckState.Findings(
-                verdict.status(),
-                Duration.ofNanos(now - verdictSince),
+                healthStatus.status(),
+                Duration.ofNanos(now - healthStatusSince),
                 last == null ? null : Duration.ofNanos(now - last.at),
-                verdict.goods(),
-                verdict.bads(),
+                healthStatus.goods(),
+                healthStatus.bads(),
                 interval.delay());
     }
 }

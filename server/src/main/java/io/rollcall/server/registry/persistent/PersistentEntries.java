@@ -16,7 +16,7 @@ import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.PersistentKeys;
 import io.rollcall.replication.replica.state.RequestOrigin;
-import io.rollcall.replication.replica.status.DrainedHosts;
+import io.rollcall.replication.replica.status.RuleCoverage;
 import io.rollcall.replication.replica.values.Marks;
 import io.rollcall.server.platform.config.checks.CheckSpec;
 import io.rollcall.server.registry.health.CheckAdmission;
@@ -58,7 +58,7 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
     private volatile @Nullable Joined joined;
     private volatile String missingBecause = "this node keeps no persistent entries";
     private volatile long seq;
-    private volatile DrainedHosts drainedHosts = DrainedHosts.NONE;
+    private volatile RuleCoverage coverage = RuleCoverage.NONE;
 
     /** What a change of an entry affects. None of it may block, because callers hold locks. */
     private record Joined(
@@ -66,7 +66,7 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
             PersistentStore store,
             CheckScheduler checks,
             BarrierQueue duplicates,
-            BarrierQueue removedVerdicts,
+            BarrierQueue removedHealthStatus,
             BarrierQueue lateInstances) {}
 
     /** @param loop runs work that must not run under the caller's lock */
@@ -88,7 +88,7 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
                 store,
                 checks,
                 new BarrierQueue(store, loop, this::hasDuplicate, replica.entryKeys()::supersede),
-                new BarrierQueue(store, loop, this::showsRemovedVerdict, this::showStoredVerdict),
+                new BarrierQueue(store, loop, this::showsRemovedHealthStatus, this::showStoredHealthStatus),
                 new BarrierQueue(store, loop, this::isLate, this::cancelLate));
         store.listen(this);
     }
@@ -199,9 +199,9 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
     }
 
     /** Replaces the drained hosts, for the present entries and all later ones. */
-    public void drainHosts(DrainedHosts hosts) {
+    public void applyRules(RuleCoverage hosts) {
         view.locked(() -> {
-            drainedHosts = hosts;
+            coverage = hosts;
             entries.forEach((key, stored) -> {
                 if (stored.isChangedBy(hosts)) {
                     ShownEntry now = ShownEntry.of(stored.entry(), stored.failsCheck(), ActionType.MODIFIED, hosts);
@@ -218,22 +218,22 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
     public void noteChanged(InstanceKey key) {
         view.locked(() -> {
             if (isPersistent(key)) {
-                showVerdict(key, failsCheck(key));
-                joined().removedVerdicts.addIfDue(key);
+                showHealthStatus(key, failsCheck(key));
+                joined().removedHealthStatus.addIfDue(key);
             }
         });
     }
 
     /**
-     * A failed check counts until a check succeeds, or until a barrier follows the removal of its verdict. A cancel removes
-     * the verdict too, and that removal can arrive before the log brings the cancel.
+     * A failed check counts until a check succeeds, or until a barrier follows the removal of its health status. A cancel removes
+     * the health status too, and that removal can arrive before the log brings the cancel.
      */
     private boolean failsCheck(InstanceKey key) {
-        InstanceStatus verdict = verdict(key);
-        return verdict == InstanceStatus.DOWN || (verdict != InstanceStatus.UP && showsFailure(key));
+        InstanceStatus healthStatus = healthStatus(key);
+        return healthStatus == InstanceStatus.DOWN || (healthStatus != InstanceStatus.UP && showsFailure(key));
     }
 
-    private @Nullable InstanceStatus verdict(InstanceKey key) {
+    private @Nullable InstanceStatus healthStatus(InstanceKey key) {
         return joined().replica.entryKeys().noted(key);
     }
 
@@ -242,20 +242,20 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
         return shown != null && shown.failsCheck();
     }
 
-    private boolean showsRemovedVerdict(InstanceKey key) {
-        return showsFailure(key) && verdict(key) != InstanceStatus.DOWN;
+    private boolean showsRemovedHealthStatus(InstanceKey key) {
+        return showsFailure(key) && healthStatus(key) != InstanceStatus.DOWN;
     }
 
-    private void showStoredVerdict(InstanceKey key) {
-        view.locked(() -> showVerdict(key, verdict(key) == InstanceStatus.DOWN));
+    private void showStoredHealthStatus(InstanceKey key) {
+        view.locked(() -> showHealthStatus(key, healthStatus(key) == InstanceStatus.DOWN));
     }
 
-    private void showVerdict(InstanceKey key, boolean failsCheck) {
+    private void showHealthStatus(InstanceKey key, boolean failsCheck) {
         ShownEntry stored = entries.get(key);
         if (stored == null || stored.failsCheck() == failsCheck) {
             return;
         }
-        ShownEntry now = ShownEntry.of(stored.entry(), failsCheck, ActionType.MODIFIED, drainedHosts);
+        ShownEntry now = ShownEntry.of(stored.entry(), failsCheck, ActionType.MODIFIED, coverage);
         if (now.instance().status() == stored.instance().status()) {
             entries.put(key, new ShownEntry(stored.entry(), failsCheck, stored.instance()));
         } else {
@@ -339,7 +339,7 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
         PersistentEntry before = entry(key);
         boolean known = before != null || parts.replica.get(key) != null;
         ShownEntry now =
-                ShownEntry.of(entry, failsCheck(key), known ? ActionType.MODIFIED : ActionType.ADDED, drainedHosts);
+                ShownEntry.of(entry, failsCheck(key), known ? ActionType.MODIFIED : ActionType.ADDED, coverage);
         count(entry, 1);
         count(before, -1);
         entries.put(key, now);

@@ -10,8 +10,8 @@ import io.rollcall.raft.entry.PersistentEntry;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.replica.state.InstanceKind;
 import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.replication.replica.status.DrainedHosts;
 import io.rollcall.replication.replica.status.InstanceState;
+import io.rollcall.replication.replica.status.RuleCoverage;
 import io.rollcall.replication.replica.status.StatusRules;
 import io.rollcall.replication.replica.values.Marks;
 import io.rollcall.server.platform.config.checks.CheckMetadata;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A persistent entry, and its instance without the effect of maintenance. */
 record ShownEntry(PersistentEntry entry, boolean failsCheck, LiveInstance instance) {
-    static ShownEntry of(PersistentEntry entry, boolean failsCheck, ActionType action, DrainedHosts hosts) {
+    static ShownEntry of(PersistentEntry entry, boolean failsCheck, ActionType action, RuleCoverage hosts) {
         EncodedInstance encoded = entry.encoded();
         InstanceStatus override = entry.override();
         if (needsCopy(encoded)) {
@@ -47,8 +47,8 @@ record ShownEntry(PersistentEntry entry, boolean failsCheck, LiveInstance instan
                         hosts.covers().test(entry.key(), withoutValues(entry))));
     }
 
-    boolean isChangedBy(DrainedHosts hosts) {
-        return hosts.changes(entry.key(), withoutValues(entry), instance.isHostDrained());
+    boolean isChangedBy(RuleCoverage hosts) {
+        return hosts.changes(entry.key(), withoutValues(entry), instance.isInMaintenance());
     }
 
     /** Rules match the registered metadata, but the stored statement has the operator's values. */
@@ -65,7 +65,7 @@ record ShownEntry(PersistentEntry entry, boolean failsCheck, LiveInstance instan
     }
 
     LiveInstance forReaders() {
-        return instance.withHostDrain();
+        return instance.withMaintenance();
     }
 
     /** The instance with the statement that it has registered. */

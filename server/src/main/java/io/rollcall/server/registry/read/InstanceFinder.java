@@ -5,7 +5,7 @@ import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.Grant;
 import io.rollcall.server.platform.memory.NoRoomException;
 import io.rollcall.server.platform.network.Placement;
-import io.rollcall.server.registry.drains.StatementFields;
+import io.rollcall.server.registry.selectors.StatementFields;
 import io.rollcall.server.registry.view.ApplicationIndex;
 import io.rollcall.server.registry.view.ApplicationView;
 import io.rollcall.server.registry.view.Block;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.Main;
+import io.rollcall.server.diagnosis.findings.NodeReports;
 import io.rollcall.server.node.LocalNode;
-import io.rollcall.server.protocol.v1.findings.NodeReports;
 import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.TestProcess;
 import java.io.PrintWriter;

@@ -2,8 +2,8 @@ package io.rollcall.server.cli.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.server.diagnosis.findings.NodeReports;
 import io.rollcall.server.feature.Finding;
-import io.rollcall.server.protocol.v1.findings.NodeReports;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

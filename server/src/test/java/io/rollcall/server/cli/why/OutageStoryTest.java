@@ -106,7 +106,7 @@ class OutageStoryTest {
 
     @Test
     void failed_checks_are_recent_changes_although_other_instances_flap() {
-        node.verdict(node.persist(on(1, "", "PAY", "checked")), InstanceStatus.DOWN);
+        node.healthStatus(node.persist(on(1, "", "PAY", "checked")), InstanceStatus.DOWN);
         report(on(2, "", "PAY", "sick"), InstanceStatus.UP);
         report(on(2, "", "PAY", "sick"), InstanceStatus.DOWN);
         for (int i = 0; i < 80; i++) {

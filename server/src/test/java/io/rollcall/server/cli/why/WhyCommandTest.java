@@ -1,24 +1,24 @@
 package io.rollcall.server.cli.why;
 
-import static io.rollcall.server.protocol.v1.findings.NodeReports.read;
+import static io.rollcall.server.diagnosis.findings.NodeReports.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.server.CommandRun;
+import io.rollcall.server.api.ClusterDocument;
+import io.rollcall.server.api.HistoryDocument;
+import io.rollcall.server.api.InstanceDocument;
+import io.rollcall.server.api.ListedInstance;
+import io.rollcall.server.api.ProtectionDocument;
+import io.rollcall.server.diagnosis.why.Diagnosis;
+import io.rollcall.server.diagnosis.why.InstanceFacts;
+import io.rollcall.server.diagnosis.why.InstanceStory;
+import io.rollcall.server.diagnosis.why.NodeFindings;
+import io.rollcall.server.diagnosis.why.PastEvent;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualCluster;
-import io.rollcall.server.protocol.v1.document.ClusterDocument;
-import io.rollcall.server.protocol.v1.document.HistoryDocument;
-import io.rollcall.server.protocol.v1.document.InstanceDocument;
-import io.rollcall.server.protocol.v1.document.ListedInstance;
-import io.rollcall.server.protocol.v1.document.ProtectionDocument;
-import io.rollcall.server.protocol.v1.why.Diagnosis;
-import io.rollcall.server.protocol.v1.why.InstanceFacts;
-import io.rollcall.server.protocol.v1.why.InstanceStory;
-import io.rollcall.server.protocol.v1.why.NodeFindings;
-import io.rollcall.server.protocol.v1.why.PastEvent;
 import io.rollcall.testkit.Instances;
 import io.rollcall.testkit.Ports;
 import java.nio.file.Path;

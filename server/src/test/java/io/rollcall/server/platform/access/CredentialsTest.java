@@ -58,14 +58,16 @@ class CredentialsTest {
 
     /** The name that a header belongs to, or why it was refused. */
     private String check(String header) {
-        CompletableFuture<Verdict> result = credentials.check(header, HERE);
+        CompletableFuture<Authentication> result = credentials.check(header, HERE);
         loop.settle();
         return text(result);
     }
 
-    private static String text(CompletableFuture<Verdict> result) {
-        Verdict verdict = result.getNow(Verdict.Refused.NOTHING_SENT);
-        return verdict instanceof Verdict.Known known ? known.login().identity().name() : verdict.toString();
+    private static String text(CompletableFuture<Authentication> result) {
+        Authentication authentication = result.getNow(Authentication.Refused.NOTHING_SENT);
+        return authentication instanceof Authentication.Known known
+                ? known.login().identity().name()
+                : authentication.toString();
     }
 
     private boolean isFound(String header) {
@@ -137,7 +139,7 @@ class CredentialsTest {
 
     @Test
     void a_secret_that_is_removed_during_its_check_is_unknown() {
-        CompletableFuture<Verdict> result = credentials.check(basic("shop:shop-secret"), HERE);
+        CompletableFuture<Authentication> result = credentials.check(basic("shop:shop-secret"), HERE);
         credentials.replace(AccessFile.EMPTY);
         loop.settle();
 
@@ -159,7 +161,7 @@ class CredentialsTest {
     @Test
     void a_wrong_password_is_checked_once_a_minute() {
         check(basic("shop:wrong"));
-        assertThat(credentials.check(basic("shop:wrong"), HERE)).isCompletedWithValue(Verdict.Refused.UNKNOWN);
+        assertThat(credentials.check(basic("shop:wrong"), HERE)).isCompletedWithValue(Authentication.Refused.UNKNOWN);
 
         loop.advance(Duration.ofSeconds(61));
         assertThat(credentials.check(basic("shop:wrong"), HERE)).isNotDone();
@@ -177,7 +179,7 @@ class CredentialsTest {
 
         assertThat(check(basic("shop:also-generated"))).isEqualTo("shop");
         assertThat(check(basic("kiosk:gr\u00fcn:1"))).isEqualTo("kiosk");
-        CompletableFuture<Verdict> elsewhere =
+        CompletableFuture<Authentication> elsewhere =
                 credentials.check(basic("shop:shop-secret"), InetAddress.getByName("10.0.0.1"));
         loop.settle();
         assertThat(text(elsewhere)).isEqualTo("shop");
@@ -188,14 +190,14 @@ class CredentialsTest {
 
     @Test
     void requests_with_one_password_share_its_check_and_at_most_100_passwords_wait() throws Exception {
-        CompletableFuture<Verdict> first = credentials.check(basic("shop:shop-secret"), HERE);
+        CompletableFuture<Authentication> first = credentials.check(basic("shop:shop-secret"), HERE);
         assertThat(credentials.check(basic("shop:shop-secret"), HERE)).isSameAs(first);
         for (int i = 1; i < 100; i++) {
             InetAddress address = InetAddress.getByName("10.0.0." + i);
             assertThat(credentials.check(basic("shop:wrong-" + i), address)).isNotDone();
         }
         assertThat(credentials.check(basic("shop:late"), InetAddress.getByName("10.0.1.1")))
-                .isCompletedWithValue(Verdict.Refused.BUSY);
+                .isCompletedWithValue(Authentication.Refused.BUSY);
         assertThat(credentials.check(basic("shop:also-generated"), HERE)).isDone();
 
         loop.settle();

@@ -48,7 +48,7 @@ class RememberedTokensTest {
     }
 
     private String roles(String token) {
-        return ((Verdict.Known)
+        return ((Authentication.Known)
                         logins.checkJwt(token, InetAddress.getLoopbackAddress()).join())
                 .login()
                 .identity()

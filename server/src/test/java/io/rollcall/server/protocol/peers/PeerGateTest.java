@@ -44,9 +44,9 @@ class PeerGateTest {
     }
 
     private String[] welcomed(String secret, String nonce) {
-        PeerGate.Verdict verdict = gate.hello(helloUnder(secret, nonce));
-        assertThat(verdict).isInstanceOf(PeerGate.Welcome.class);
-        return ((PeerGate.Welcome) verdict).credentials().split("\\.", -1);
+        PeerGate.Decision decision = gate.hello(helloUnder(secret, nonce));
+        assertThat(decision).isInstanceOf(PeerGate.Welcome.class);
+        return ((PeerGate.Welcome) decision).credentials().split("\\.", -1);
     }
 
     private Session open(String nonce) {
@@ -60,8 +60,8 @@ class PeerGateTest {
         return head(BATCH, PeerHeaders.credentials(session.id, Long.toString(number), PeerProof.text(code)));
     }
 
-    private void assertRefused(PeerRefusal why, PeerGate.@Nullable Verdict verdict) {
-        assertThat(verdict).isEqualTo(new PeerGate.Refused(why));
+    private void assertRefused(PeerRefusal why, PeerGate.@Nullable Decision decision) {
+        assertThat(decision).isEqualTo(new PeerGate.Refused(why));
         assertThat(gate.refused(why)).isPositive();
         assertThat(gate.counters()).containsEntry("peer-refused-" + why.code(), gate.refused(why));
     }
@@ -71,9 +71,9 @@ class PeerGateTest {
         Session session = open("n1");
 
         for (long number = 1; number <= 3; number++) {
-            PeerGate.Verdict verdict = gate.authenticate(request(session, number, BODY), BODY);
-            assertThat(verdict).isInstanceOf(PeerGate.Passed.class);
-            assertThat(((PeerGate.Passed) verdict).peer()).isEqualTo(B);
+            PeerGate.Decision decision = gate.authenticate(request(session, number, BODY), BODY);
+            assertThat(decision).isInstanceOf(PeerGate.Passed.class);
+            assertThat(((PeerGate.Passed) decision).peer()).isEqualTo(B);
         }
         assertThat(gate.counters()).containsEntry("peer-sessions-opened", 1L);
     }
@@ -101,8 +101,8 @@ class PeerGateTest {
         PeerGate both = new PeerGate(ClusterSecret.of(OTHER, SECRET), random, nanos::get);
 
         for (String secret : List.of(SECRET, OTHER)) {
-            PeerGate.Verdict verdict = both.hello(helloUnder(secret, "for" + secret.length()));
-            String[] welcome = ((PeerGate.Welcome) verdict).credentials().split("\\.", -1);
+            PeerGate.Decision decision = both.hello(helloUnder(secret, "for" + secret.length()));
+            String[] welcome = ((PeerGate.Welcome) decision).credentials().split("\\.", -1);
             assertThat(PeerProof.matches(
                             welcome[2],
                             PeerProof.welcome(utf8(secret), B, "for" + secret.length(), welcome[0], welcome[1])))

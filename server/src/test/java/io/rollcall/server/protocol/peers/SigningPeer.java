@@ -81,10 +81,10 @@ public final class SigningPeer implements ResponseDefinitionTransformerV2 {
             // is deterministic.
             body = PackedBody.of(body).bytes();
         }
-        PeerGate.Verdict verdict = gate.authenticate(head, body);
-        return verdict instanceof PeerGate.Passed passed
+        PeerGate.Decision decision = gate.authenticate(head, body);
+        return decision instanceof PeerGate.Passed passed
                 ? answer(said, passed, head, body)
-                : refused(((PeerGate.Refused) verdict).why());
+                : refused(((PeerGate.Refused) decision).why());
     }
 
     private ResponseDefinition welcome(PeerGate.Welcome welcome) {

@@ -4,8 +4,8 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.api.DrainDocument;
 import io.rollcall.server.node.VirtualCluster;
-import io.rollcall.server.protocol.v1.document.drains.DrainDocument;
 import io.rollcall.testkit.Eventually;
 import java.nio.file.Path;
 import java.util.Set;

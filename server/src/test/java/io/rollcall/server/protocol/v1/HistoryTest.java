@@ -119,7 +119,7 @@ class HistoryTest {
     void the_history_of_a_persistent_entry_has_its_authors_and_health_results() {
         try (LocalNode node = new LocalNode()) {
             var key = node.persist(LocalNode.instance("SHOP", "s-1"));
-            node.verdict(key, InstanceStatus.DOWN);
+            node.healthStatus(key, InstanceStatus.DOWN);
             node.put("/api/v1/instances/SHOP/s-1/override?status=OUT_OF_SERVICE")
                     .expect(200);
             node.delete("/api/v1/instances/SHOP/s-1").expect(200);

@@ -346,7 +346,7 @@ class PersistentInstancesTest extends PersistentInstanceRequests {
         register(db(), "?ephemeral=false");
         long seq = node.store.copy().seq();
 
-        node.verdict(DB, InstanceStatus.DOWN);
+        node.healthStatus(DB, InstanceStatus.DOWN);
         assertThat(status()).isEqualTo(InstanceStatus.DOWN);
         assertThat(node.getJson("/eureka/apps/delta").text())
                 .contains("\"status\":\"DOWN\",\"overriddenStatus\":\"UNKNOWN\"");
@@ -358,7 +358,7 @@ class PersistentInstancesTest extends PersistentInstanceRequests {
         assertThat(status()).as("the override has priority").isEqualTo(InstanceStatus.UP);
         node.delete(EUREKA + "/status");
         assertThat(status()).isEqualTo(InstanceStatus.DOWN);
-        node.verdict(DB, InstanceStatus.UP);
+        node.healthStatus(DB, InstanceStatus.UP);
         assertThat(status()).isEqualTo(InstanceStatus.UP);
         register(db().withStatus(InstanceStatus.STARTING), "?ephemeral=false");
         assertThat(status()).isEqualTo(InstanceStatus.STARTING);
@@ -367,7 +367,7 @@ class PersistentInstancesTest extends PersistentInstanceRequests {
     @Test
     void the_result_of_a_health_check_is_removed_with_the_entry() {
         register(db(), "?ephemeral=false");
-        node.verdict(DB, InstanceStatus.DOWN);
+        node.healthStatus(DB, InstanceStatus.DOWN);
 
         node.delete(EUREKA);
 

@@ -79,9 +79,9 @@ class WatchResourceTest {
         node.persist(LocalNode.instance("LEDGER", "l-1"));
         InstanceKey key = new InstanceKey("LEDGER", "l-1");
         reader.awaitChanges("ADDED LEDGER/l-1 UP");
-        node.verdict(key, InstanceStatus.DOWN);
+        node.healthStatus(key, InstanceStatus.DOWN);
         reader.awaitChanges("ADDED LEDGER/l-1 UP", "MODIFIED LEDGER/l-1 DOWN");
-        node.verdict(key, InstanceStatus.UP);
+        node.healthStatus(key, InstanceStatus.UP);
         reader.awaitChanges("ADDED LEDGER/l-1 UP", "MODIFIED LEDGER/l-1 DOWN", "MODIFIED LEDGER/l-1 UP");
         node.delete("/api/v1/instances/LEDGER/l-1").expect(200);
         reader.awaitChanges(

@@ -71,7 +71,7 @@ class PersistentExceptionTest {
         try (LocalNode node = new LocalNode("fallback=public=west")) {
             copy(node, "DB", "in-west", false);
             InstanceKey own = node.persist(Backends.at("DB", "in-east", "10.0.0.1", 5432));
-            node.verdict(own, InstanceStatus.DOWN);
+            node.healthStatus(own, InstanceStatus.DOWN);
             node.pass(Duration.ZERO);
 
             assertThat(node.json("/eureka/apps").findValuesAsText("status")).containsExactly("DOWN");
@@ -124,7 +124,7 @@ class PersistentExceptionTest {
             node.node.core().views().remote(new Namespace("west")).put(new RegisteredInstance(twin, Registration.NONE));
             InstanceKey own =
                     node.persist(Backends.at(app, "in-east", "10.0.0.1", 5432).withVips(new Vips(vip, null)));
-            node.verdict(own, InstanceStatus.DOWN);
+            node.healthStatus(own, InstanceStatus.DOWN);
             node.pass(Duration.ZERO);
             assertThat(ids(node, "/eureka/apps")).containsExactly("in-east");
 

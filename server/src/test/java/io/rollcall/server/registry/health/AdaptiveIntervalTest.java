@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Thresholds of verdicts, and the time between checks. */
+/** Thresholds of health statuses, and the time between checks. */
 class AdaptiveIntervalTest {
     private static final Duration INTERVAL = Duration.ofSeconds(10);
 
@@ -39,18 +39,18 @@ class AdaptiveIntervalTest {
         // A stored status that no check sets is ignored.
         "OUT_OF_SERVICE, +, UP",
     })
-    void a_verdict_changes_at_its_threshold(
-            @Nullable InstanceStatus stored, String results, @Nullable InstanceStatus verdict) {
-        HealthVerdict after = HealthVerdict.startingFrom(stored);
+    void a_health_status_changes_at_its_threshold(
+            @Nullable InstanceStatus stored, String results, @Nullable InstanceStatus healthStatus) {
+        HealthTally after = HealthTally.startingFrom(stored);
         for (int i = 0; i < results.length(); i++) {
             after = after.after(results.charAt(i) == '+', new Thresholds(2, 3));
         }
 
-        assertThat(after.status()).isEqualTo(verdict);
+        assertThat(after.status()).isEqualTo(healthStatus);
     }
 
     @Test
-    void results_that_contradict_the_verdict_shorten_the_delay_to_a_quarter() {
+    void results_that_contradict_the_health_status_shorten_the_delay_to_a_quarter() {
         AdaptiveInterval pace = AdaptiveInterval.of(INTERVAL);
 
         pace = pace.after(false);

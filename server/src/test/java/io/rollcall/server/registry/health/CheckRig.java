@@ -15,12 +15,12 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
 
-/** Health checks under test control: time, targets, ready nodes and stored verdicts. */
+/** Health checks under test control: time, targets, ready nodes and stored health statuses. */
 final class CheckRig {
     final ManualLoop loop = new ManualLoop();
     final ScriptedDialer dialer = new ScriptedDialer(loop);
     final ScriptedDns dns = new ScriptedDns();
-    final SharedVerdicts notes = new SharedVerdicts();
+    final SharedHealth notes = new SharedHealth();
     final Set<String> ready = new TreeSet<>(Set.of("a"));
     Executor lookUps = loop::execute;
 

@@ -68,7 +68,7 @@ class CheckSchedulerTest {
         assertThat(rig.notes.published).containsExactly("db-1 UP");
     }
 
-    /** A scenario has events, and seconds to wait with the verdicts published by then, such as UD for UP and DOWN. */
+    /** A scenario has events, and seconds to wait with the health statuses published by then, such as UD for UP and DOWN. */
     @ParameterizedTest(name = "{0}")
     @CsvSource(
             delimiter = '|',
@@ -78,7 +78,7 @@ class CheckSchedulerTest {
                 "a lost verdict is published again with the next result | 1=U lost 12=UU",
                 "an overwritten verdict is published again with the next result | 1=U overwritten 12=UU 60=UU",
             })
-    void verdicts_follow_the_results(String what, String scenario) {
+    void health_statuses_follow_the_results(String what, String scenario) {
         rig.startWithEntry("DB: tcp");
         for (String step : scenario.split(" ", -1)) {
             switch (step) {
@@ -90,7 +90,7 @@ class CheckSchedulerTest {
                     String[] wait = step.split("=", -1);
                     rig.passSeconds(Integer.parseInt(wait[0]));
                     assertThat(rig.notes.published)
-                            .extracting(verdict -> verdict.substring(5, 6))
+                            .extracting(healthStatus -> healthStatus.substring(5, 6))
                             .containsExactly(wait[1].split(""));
                 }
             }
@@ -114,7 +114,7 @@ class CheckSchedulerTest {
     }
 
     @Test
-    void the_interval_has_jitter_and_grows_while_the_verdict_is_stable() {
+    void the_interval_has_jitter_and_grows_while_the_health_status_is_stable() {
         rig.startWithEntry("DB: tcp interval=10s");
         rig.passSeconds(600);
 
@@ -147,7 +147,7 @@ class CheckSchedulerTest {
     }
 
     @Test
-    void the_first_result_does_not_change_a_stored_verdict() {
+    void the_first_result_does_not_change_a_stored_health_status() {
         rig.notes.set(key(1), InstanceStatus.DOWN);
         rig.startWithEntry("DB: tcp healthy-after=3");
         rig.passSeconds(2);
@@ -206,7 +206,7 @@ class CheckSchedulerTest {
     }
 
     @Test
-    void a_target_that_the_allow_list_refuses_is_not_dialled_and_loses_its_verdict() {
+    void a_target_that_the_allow_list_refuses_is_not_dialled_and_loses_its_health_status() {
         CheckScheduler checks = rig.start("DB: tcp");
         rig.notes.set(key(1), InstanceStatus.DOWN);
         put(checks, entry(1).withMetadata(Map.of("rollcall.registered-from", "10.9.9.9")));
@@ -228,7 +228,7 @@ class CheckSchedulerTest {
     }
 
     @Test
-    void an_entry_that_is_no_longer_checked_loses_its_verdict() {
+    void an_entry_that_is_no_longer_checked_loses_its_health_status() {
         CheckScheduler checks = rig.start("DB: tcp unhealthy-after=1");
         rig.dialer.unhealthy(ONE);
         put(checks, entry(1));
@@ -258,7 +258,7 @@ class CheckSchedulerTest {
     }
 
     @Test
-    void disabled_checks_dial_nothing_and_remove_old_verdicts() {
+    void disabled_checks_dial_nothing_and_remove_old_health_statuses() {
         rig.notes.set(key(1), InstanceStatus.DOWN);
         CheckScheduler checks =
                 rig.node("a", new CheckSettings(false, CheckRules.parse("*: tcp"), AllowList.parse("registrar"), 64));
@@ -385,8 +385,8 @@ class CheckSchedulerTest {
         assertThat(state.node()).isEqualTo("a");
         assertThat(state.says()).isEqualTo("ill");
         CheckState.Findings findings = Objects.requireNonNull(state.findings());
-        assertThat(findings.verdict()).isEqualTo(InstanceStatus.DOWN);
-        assertThat(findings.verdictFor()).isBetween(Duration.ofSeconds(40), Duration.ofSeconds(48));
+        assertThat(findings.healthStatus()).isEqualTo(InstanceStatus.DOWN);
+        assertThat(findings.healthStatusFor()).isBetween(Duration.ofSeconds(40), Duration.ofSeconds(48));
         assertThat(findings.lastResultAgo()).isLessThan(Duration.ofSeconds(11));
         assertThat(findings.goods()).isZero();
         assertThat(findings.bads()).isGreaterThan(3);

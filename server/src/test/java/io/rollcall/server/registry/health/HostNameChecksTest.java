@@ -124,7 +124,7 @@ class HostNameChecksTest {
     }
 
     @Test
-    void a_new_name_without_an_address_keeps_the_verdict_and_shows_as_a_problem() {
+    void a_new_name_without_an_address_keeps_the_health_status_and_shows_as_a_problem() {
         moveTo("10.0.0.2");
         CheckRig.put(checks, Instance.of("DB", "d", "new.example", "new.example", DB.port()));
         rig.dialer.unhealthy("10.0.0.2:5432");

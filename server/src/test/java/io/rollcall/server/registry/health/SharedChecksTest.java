@@ -74,7 +74,7 @@ class SharedChecksTest {
     }
 
     @Test
-    void entries_of_a_leaving_node_are_taken_over_within_an_interval_without_a_new_verdict() {
+    void entries_of_a_leaving_node_are_taken_over_within_an_interval_without_a_new_health_status() {
         int ill = 7;
         rig.dialer.unhealthy(entry(ill).ipAddr() + ":5432");
         rig.passSeconds(60);
@@ -104,7 +104,7 @@ class SharedChecksTest {
     }
 
     @Test
-    void a_new_responsible_node_changes_a_verdict_only_after_enough_results_of_its_own() {
+    void a_new_responsible_node_changes_a_health_status_only_after_enough_results_of_its_own() {
         rig.passSeconds(60);
         int number = 3;
         String where = entry(number).ipAddr() + ":5432";
@@ -165,7 +165,7 @@ class SharedChecksTest {
     }
 
     @Test
-    void a_wrong_verdict_from_another_node_is_corrected() {
+    void a_wrong_health_status_from_another_node_is_corrected() {
         rig.passSeconds(60);
         rig.notes.published.clear();
         rig.notes.set(key(5), InstanceStatus.DOWN);

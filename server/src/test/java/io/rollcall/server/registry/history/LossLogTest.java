@@ -47,7 +47,7 @@ class LossLogTest {
         try (LocalNode node = new LocalNode()) {
             node.cancel(node.register("PAY", "stopped"));
             node.replica.disconnect(node.register("PAY", "nacos"), LocalNode.START.toEpochMilli());
-            node.verdict(node.persist(LocalNode.instance("PAY", "db")), InstanceStatus.DOWN);
+            node.healthStatus(node.persist(LocalNode.instance("PAY", "db")), InstanceStatus.DOWN);
             node.register(new Namespace("dev").stored(LocalNode.instance("PAY", "p")));
             node.pass(LEASE_END);
 

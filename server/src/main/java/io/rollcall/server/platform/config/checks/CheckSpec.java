@@ -34,7 +34,7 @@ public record CheckSpec(
         }
     }
 
-    /** How many equal results in a row change the verdict. */
+    /** How many equal results in a row change the health status. */
     public record Thresholds(int healthyAfter, int unhealthyAfter) {
         static final Thresholds DEFAULT = new Thresholds(2, 3);
         static final int MAX = 100;

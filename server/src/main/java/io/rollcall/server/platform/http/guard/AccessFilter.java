@@ -2,10 +2,10 @@ package io.rollcall.server.platform.http.guard;
 
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.access.AuditedChange;
+import io.rollcall.server.platform.access.Authentication;
 import io.rollcall.server.platform.access.Login;
 import io.rollcall.server.platform.access.LoginTokens;
 import io.rollcall.server.platform.access.Role;
-import io.rollcall.server.platform.access.Verdict;
 import io.rollcall.server.platform.http.connections.ClientCertificates;
 import io.rollcall.server.platform.http.connections.ConnectionMemory;
 import io.rollcall.server.platform.http.reply.Problem;
@@ -113,7 +113,7 @@ public final class AccessFilter extends BaseFilter {
                     : check(context, request, "Bearer " + token, began);
         }
         ByteChunk bytes = HeaderBytes.bytes(header);
-        Verdict known =
+        Authentication known =
                 bytes == null ? null : access.credentials().find(bytes.getBuffer(), bytes.getStart(), bytes.getEnd());
         if (known != null) {
             return decide(context, request, known, began);
@@ -150,13 +150,16 @@ public final class AccessFilter extends BaseFilter {
     private NextAction check(FilterChainContext context, HttpRequestPacket request, String header, long began) {
         // Before the check is queued, so that a stall of this thread counts as a part of the wait.
         onWait.accept(request);
-        CompletableFuture<Verdict> check =
+        CompletableFuture<Authentication> check =
                 access.credentials().check(header, ClientAddress.orLoopback(context.getConnection()));
         return await(context, request, check, began);
     }
 
     private NextAction await(
-            FilterChainContext context, HttpRequestPacket request, CompletableFuture<Verdict> check, long began) {
+            FilterChainContext context,
+            HttpRequestPacket request,
+            CompletableFuture<Authentication> check,
+            long began) {
         if (check.isDone()) {
             return decide(context, request, check.join(), began);
         }
@@ -164,30 +167,33 @@ public final class AccessFilter extends BaseFilter {
         // Suspend the connection until the password or token is checked, so that no thread has to wait.
         context.suspend();
         NextAction suspended = context.getSuspendAction();
-        CompletableFuture<Void> unused = check.thenAccept(verdict -> resume(context, request, verdict, began));
+        CompletableFuture<Void> unused =
+                check.thenAccept(authentication -> resume(context, request, authentication, began));
         return suspended;
     }
 
-    private void resume(FilterChainContext context, HttpRequestPacket request, Verdict verdict, long began) {
+    private void resume(
+            FilterChainContext context, HttpRequestPacket request, Authentication authentication, long began) {
         try {
-            context.resume(decide(context, request, verdict, began));
+            context.resume(decide(context, request, authentication, began));
         } catch (RuntimeException fault) {
             log.error("a request failed on a fault of this server; please report it", fault);
             context.getConnection().closeSilently();
         }
     }
 
-    private NextAction decide(FilterChainContext context, HttpRequestPacket request, Verdict verdict, long began) {
+    private NextAction decide(
+            FilterChainContext context, HttpRequestPacket request, Authentication authentication, long began) {
         Route route = routes.of(request);
-        Login sender = access.loginOf(verdict);
+        Login sender = access.loginOf(authentication);
         Problem problem = null;
         if (sender != null) {
             problem = AccessRules.refusal(sender.identity(), route, request);
         } else if (!access.admitsAnonymous()) {
-            problem = AccessRules.refusal(verdict, route, request);
+            problem = AccessRules.refusal(authentication, route, request);
         }
         if (problem != null) {
-            journal.refused(request, route, verdict, problem);
+            journal.refused(request, route, authentication, problem);
             Reply.Whole reply = problem.reply(problem.status() == 401 ? LoginChallenge.to(request) : Map.of());
             return refusals.refuse(context, request, reply, began);
         }

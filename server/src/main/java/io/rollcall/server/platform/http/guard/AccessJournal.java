@@ -3,11 +3,11 @@ package io.rollcall.server.platform.http.guard;
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.access.AuditLog;
 import io.rollcall.server.platform.access.AuditedChange;
+import io.rollcall.server.platform.access.Authentication;
 import io.rollcall.server.platform.access.Credentials;
 import io.rollcall.server.platform.access.Login;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.access.UnsecuredCallers;
-import io.rollcall.server.platform.access.Verdict;
 import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.route.RawPath;
 import io.rollcall.server.platform.http.route.Route;
@@ -25,12 +25,14 @@ import org.jspecify.annotations.Nullable;
  */
 record AccessJournal(AccessControl access, boolean speaksTls) {
     /** Notes a refused request. If its sender is unknown, the log shows the name that it claims to have. */
-    void refused(HttpRequestPacket request, Route route, Verdict verdict, Problem problem) {
+    void refused(HttpRequestPacket request, Route route, Authentication authentication, Problem problem) {
         String name;
-        if (verdict instanceof Verdict.Known known) {
+        if (authentication instanceof Authentication.Known known) {
             name = known.login().identity().name();
         } else {
-            name = verdict instanceof Verdict.RefusedProof proof ? proof.name() : claimedName(request, access);
+            name = authentication instanceof Authentication.RefusedProof proof
+                    ? proof.name()
+                    : claimedName(request, access);
         }
         refused(access.audit(), request, route, name, problem);
     }

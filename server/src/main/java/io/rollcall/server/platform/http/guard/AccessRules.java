@@ -2,9 +2,9 @@ package io.rollcall.server.platform.http.guard;
 
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.StoredName;
+import io.rollcall.server.platform.access.Authentication;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
-import io.rollcall.server.platform.access.Verdict;
 import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.route.ContextPath;
@@ -50,15 +50,15 @@ final class AccessRules {
     }
 
     /** Explains why the credentials of a request were not accepted. */
-    static Problem refusal(Verdict why, Route route, HttpRequestPacket request) {
-        if (why instanceof Verdict.RefusedProof proof) {
+    static Problem refusal(Authentication why, Route route, HttpRequestPacket request) {
+        if (why instanceof Authentication.RefusedProof proof) {
             return switch (proof.kind()) {
                 case INVALID -> new Problem(ProblemCode.UNKNOWN_CREDENTIALS, proof.cause());
                 case NO_LINE -> new Problem(ProblemCode.NOT_ALLOWED, proof.cause());
                 case UNAVAILABLE -> Problem.notReady(proof.cause());
             };
         }
-        return switch ((Verdict.Refused) why) {
+        return switch ((Authentication.Refused) why) {
             case NOTHING_SENT ->
                 new Problem(
                         ProblemCode.CREDENTIALS_NEEDED, "this registry needs a login: " + howToLogIn(route, request));

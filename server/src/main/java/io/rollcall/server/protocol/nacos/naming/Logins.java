@@ -6,11 +6,11 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.access.AccessFile;
 import io.rollcall.server.platform.access.AuditLog;
+import io.rollcall.server.platform.access.Authentication;
 import io.rollcall.server.platform.access.Login;
 import io.rollcall.server.platform.access.LoginTokens;
 import io.rollcall.server.platform.access.ProofLogins;
 import io.rollcall.server.platform.access.UnsecuredCallers;
-import io.rollcall.server.platform.access.Verdict;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.protocol.nacos.naming.NacosException.Code;
@@ -86,29 +86,29 @@ public final class Logins {
      */
     public CompletableFuture<Admitted> byToken(Origin origin, String token) {
         if (access == null || (requiresTls && !origin.isTls())) {
-            return completedFuture(decide(origin, "", Verdict.Refused.NOTHING_SENT));
+            return completedFuture(decide(origin, "", Authentication.Refused.NOTHING_SENT));
         }
         if (token.isEmpty()) {
             return completedFuture(decide(origin, "", access.credentials().checkCertificate(origin.certificate())));
         }
         return access.credentials()
                 .checkToken(LoginTokens.Use.NACOS, token, origin.address())
-                .thenApply(verdict -> decide(origin, "", verdict));
+                .thenApply(authentication -> decide(origin, "", authentication));
     }
 
     /** Completes at once, unless a chosen password is checked for the first time. */
     public CompletableFuture<Admitted> byPassword(Origin origin, String name, String password) {
         if (access == null || (requiresTls && !origin.isTls())) {
-            return completedFuture(decide(origin, "", Verdict.Refused.NOTHING_SENT));
+            return completedFuture(decide(origin, "", Authentication.Refused.NOTHING_SENT));
         }
         String header = "Basic " + Base64.getEncoder().encodeToString((name + ":" + password).getBytes(UTF_8));
         String claimed = access.credentials().claimedName(header);
         return access.credentials()
                 .check(header, origin.address())
-                .thenApply(verdict -> decide(origin, claimed, verdict));
+                .thenApply(authentication -> decide(origin, claimed, authentication));
     }
 
-    private Admitted decide(Origin origin, String claimedName, Verdict verdict) {
+    private Admitted decide(Origin origin, String claimedName, Authentication authentication) {
         if (requiresTls && !origin.isTls()) {
             throw refuse(
                     origin,
@@ -116,15 +116,18 @@ public final class Logins {
                     Code.FORBIDDEN,
                     "this port speaks TLS: turn it on in the client (docs/nacos.md), and replace a password that was sent without it");
         }
-        if (verdict instanceof Verdict.Refused why && !admitsAnonymous()) {
+        if (authentication instanceof Authentication.Refused why && !admitsAnonymous()) {
             throw refuse(
-                    origin, claimedName, why == Verdict.Refused.BUSY ? Code.UNAVAILABLE : Code.FORBIDDEN, explain(why));
+                    origin,
+                    claimedName,
+                    why == Authentication.Refused.BUSY ? Code.UNAVAILABLE : Code.FORBIDDEN,
+                    explain(why));
         }
-        if (verdict instanceof Verdict.RefusedProof proof && !admitsAnonymous()) {
-            boolean mayRetry = proof.kind() == Verdict.RefusedProof.Kind.UNAVAILABLE;
+        if (authentication instanceof Authentication.RefusedProof proof && !admitsAnonymous()) {
+            boolean mayRetry = proof.kind() == Authentication.RefusedProof.Kind.UNAVAILABLE;
             throw refuse(origin, proof.name(), mayRetry ? Code.UNAVAILABLE : Code.FORBIDDEN, proof.cause());
         }
-        Login login = access == null ? null : access.loginOf(verdict);
+        Login login = access == null ? null : access.loginOf(authentication);
         boolean isPlain = hasTls && !origin.isTls();
         if (access != null && (login == null || isPlain)) {
             String name = login == null ? "" : login.identity().name();
@@ -133,7 +136,7 @@ public final class Logins {
         return new Admitted(Caller.client(PROTOCOL, login == null ? null : login.identity(), origin.address()), login);
     }
 
-    private static String explain(Verdict.Refused why) {
+    private static String explain(Authentication.Refused why) {
         return switch (why) {
             case NOTHING_SENT ->
                 "this registry needs a login: set username and password in the client;"
@@ -173,12 +176,14 @@ public final class Logins {
     }
 
     UsedLogins.State state(Login login) {
-        Verdict verdict = Objects.requireNonNull(access).credentials().recheck(login);
-        if (verdict instanceof Verdict.Known now && now.login().identity().covers(login.identity())) {
+        Authentication authentication =
+                Objects.requireNonNull(access).credentials().recheck(login);
+        if (authentication instanceof Authentication.Known now
+                && now.login().identity().covers(login.identity())) {
             return UsedLogins.State.CURRENT;
         }
-        boolean hasExpired =
-                verdict instanceof Verdict.Known now && now.login().identity().hasExpired();
-        return hasExpired || verdict.isInvalidProof() ? UsedLogins.State.PROOF_ENDED : UsedLogins.State.REVOKED;
+        boolean hasExpired = authentication instanceof Authentication.Known now
+                && now.login().identity().hasExpired();
+        return hasExpired || authentication.isInvalidProof() ? UsedLogins.State.PROOF_ENDED : UsedLogins.State.REVOKED;
     }
 }

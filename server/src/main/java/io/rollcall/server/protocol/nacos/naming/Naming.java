@@ -78,7 +78,7 @@ public record Naming(Registry registry, RegistryReader reader, InstantSource wal
         Instance repeated = instance.withLastDirtyTimestamp(version(stored));
         boolean isRepetition = stored != null
                 && version(stored) != 0
-                && !stored.isHostDrained()
+                && !stored.isInMaintenance()
                 && stored.encoded().instance().equals(repeated);
         List<InstanceKey> replaced = stored == null ? inOtherClusters(service, nacos, nacos.ephemeral()) : List.of();
         return settle(write(isRepetition ? repeated : newer(instance), mode(nacos), RegistrationKind.FULL, caller))

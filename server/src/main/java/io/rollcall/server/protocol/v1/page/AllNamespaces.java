@@ -2,9 +2,9 @@ package io.rollcall.server.protocol.v1.page;
 
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.diagnosis.why.OtherPlaces;
 import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.StoredName;
-import io.rollcall.server.protocol.v1.why.OtherPlaces;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;

@@ -1,10 +1,10 @@
 package io.rollcall.server.protocol.v1.page;
 
+import io.rollcall.server.api.InstanceDocument;
+import io.rollcall.server.api.ListedInstance;
+import io.rollcall.server.api.ProtectionDocument;
+import io.rollcall.server.diagnosis.why.PastEvent;
 import io.rollcall.server.feature.Finding;
-import io.rollcall.server.protocol.v1.document.InstanceDocument;
-import io.rollcall.server.protocol.v1.document.ListedInstance;
-import io.rollcall.server.protocol.v1.document.ProtectionDocument;
-import io.rollcall.server.protocol.v1.why.PastEvent;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

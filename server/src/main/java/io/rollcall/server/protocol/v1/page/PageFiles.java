@@ -1,6 +1,6 @@
 package io.rollcall.server.protocol.v1.page;
 
-import io.rollcall.server.feature.http.AcceptedTypes;
+import io.rollcall.server.api.http.AcceptedTypes;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.route.ContextPath;

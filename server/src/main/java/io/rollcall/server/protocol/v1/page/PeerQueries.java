@@ -1,9 +1,9 @@
 package io.rollcall.server.protocol.v1.page;
 
+import io.rollcall.server.api.DocumentCodec;
 import io.rollcall.server.cluster.PeerQuestion;
 import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.http.workers.WorkerPool;
-import io.rollcall.server.protocol.v1.document.DocumentCodec;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 

@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.v1.signin;
 
+import io.rollcall.server.api.SignInDocuments;
 import io.rollcall.server.platform.access.proof.Proof;
 import io.rollcall.server.platform.config.rules.Issuer;
 import io.rollcall.server.platform.http.reply.Problem;
@@ -8,7 +9,6 @@ import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.issuers.IssuerKeys;
 import io.rollcall.server.platform.issuers.Issuers;
 import io.rollcall.server.platform.issuers.TokenResult;
-import io.rollcall.server.protocol.v1.document.SignInDocuments;
 import java.net.InetAddress;
 import java.time.Instant;
 import java.time.InstantSource;

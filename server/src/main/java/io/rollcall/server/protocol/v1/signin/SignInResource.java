@@ -1,13 +1,15 @@
 package io.rollcall.server.protocol.v1.signin;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.rollcall.server.api.Documents;
+import io.rollcall.server.api.SignInDocuments;
+import io.rollcall.server.api.http.RequestBodies;
 import io.rollcall.server.feature.NodeContext;
-import io.rollcall.server.feature.http.RequestBodies;
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.access.AuditLog;
+import io.rollcall.server.platform.access.Authentication;
 import io.rollcall.server.platform.access.Credentials;
 import io.rollcall.server.platform.access.Role;
-import io.rollcall.server.platform.access.Verdict;
 import io.rollcall.server.platform.access.proof.Proof;
 import io.rollcall.server.platform.http.guard.ClientAddress;
 import io.rollcall.server.platform.http.guard.LoginChallenge;
@@ -16,8 +18,6 @@ import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
-import io.rollcall.server.protocol.v1.document.Documents;
-import io.rollcall.server.protocol.v1.document.SignInDocuments;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -119,14 +119,15 @@ public final class SignInResource {
 
     private Response admit(Proof proof, InetAddress address) {
         Credentials credentials = access().credentials();
-        Verdict verdict = credentials.proofs().checkSignIn(proof);
-        if (verdict instanceof Verdict.RefusedProof refused) {
+        Authentication authentication = credentials.proofs().checkSignIn(proof);
+        if (authentication instanceof Authentication.RefusedProof refused) {
             return refuse(
                     new AuditLog.Sender(address, refused.name()),
                     new Problem(ProblemCode.NOT_ALLOWED, refused.cause()));
         }
         AuditLog.Sender person = new AuditLog.Sender(
-                address, ((Verdict.Known) verdict).login().identity().name());
+                address,
+                ((Authentication.Known) authentication).login().identity().name());
         String token = credentials.signInToken(proof);
         if (token.length() > LONGEST_TOKEN) {
             return refuse(

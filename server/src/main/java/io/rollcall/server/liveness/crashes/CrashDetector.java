@@ -1,0 +1,378 @@
+package io.rollcall.server.liveness.crashes;
+
+import static io.rollcall.server.liveness.crashes.Evidence.NEVER;
+import static io.rollcall.server.liveness.crashes.Evidence.SECOND;
+
+import io.rollcall.client.loop.Loop;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Namespace;
+import io.rollcall.replication.lease.Lease;
+import io.rollcall.replication.replica.Replica;
+import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.replication.replica.state.ReplicaSettings;
+import io.rollcall.server.platform.Environment;
+import io.rollcall.server.platform.Pauses;
+import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.Exposure;
+import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.network.ClientConnection;
+import io.rollcall.server.platform.network.PortConnector;
+import io.rollcall.server.registry.history.EventType;
+import io.rollcall.server.registry.history.InstanceHistory;
+import io.rollcall.server.registry.holds.HoldReason;
+import io.rollcall.server.registry.holds.Holds;
+import io.rollcall.server.registry.holds.PortFindings;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connects to the doubtful instances of this home, and reports those that seem dead. It changes no lease and no record.
+ *
+ * <p>It works in rounds on its own loop. A round examines only the instances that have changed or whose timer is due.
+ * Any thread may call the public methods.
+ */
+public final class CrashDetector implements AutoCloseable {
+    /** The shortest time between two rounds. */
+    private static final long ROUND_NANOS = SECOND / 5;
+
+    private final Config config;
+    private final ReplicaSettings settings;
+    private final Loop loop;
+    private final Replica replica;
+    private final ClientRequests requests;
+    private final InstanceHistory history;
+    private final Supplier<Holds> holds;
+    private final Pauses pauses;
+    private final ConnectQueue connects;
+    private final RememberedPorts remembered;
+    private final NavigableSet<TrackedInstance> timers = new TreeSet<>((one, other) -> one.dueAt == other.dueAt
+            ? Long.compare(one.timerNumber, other.timerNumber)
+            : Long.compare(one.dueAt, other.dueAt));
+    private final Map<InstanceKey, HoldReason> held = new HashMap<>();
+
+    private Consumer<PortFindings> listener = found -> {};
+    private volatile PortFindings findings = PortFindings.NONE;
+    private volatile @Nullable Count lastCount;
+    private @Nullable PortFile file;
+    private boolean hasNewFindings;
+    private long timerNumbers;
+    private long nextRoundAt = NEVER;
+    private Loop.Timer nextRound = () -> {};
+
+    private record Count(Map<String, Integer> byLabel, long validUntil) {}
+
+    public CrashDetector(
+            Config config,
+            Environment environment,
+            Replica replica,
+            ClientRequests requests,
+            InstanceHistory history,
+            Supplier<Holds> holds,
+            Pauses pauses) {
+        this.config = config;
+        this.settings = config.get(ReplicaSettings.class);
+        this.loop = environment.loop("crash-detection");
+        this.replica = replica;
+        this.requests = requests;
+        this.history = history;
+        this.holds = holds;
+        this.pauses = pauses;
+        this.connects = new ConnectQueue(loop, environment.connector(loop), Exposure.allowedTargets(config));
+        this.remembered = new RememberedPorts(replica, requests.claims, connects, this::addEvent);
+    }
+
+    public static boolean isOn(Config config) {
+        return config.get(Keys.HEALTH_EPHEMERAL).orElse(config.get(Keys.HEALTH_ENABLED));
+    }
+
+    /**
+     * Starts unless the configuration turns it off. Call it before the node listens, so that it sees all registrations.
+     *
+     * @param saved null on a node that keeps no last list
+     * @param isSynchronized whether the node lists its remembered instances
+     */
+    public void start(@Nullable PortFile saved, BooleanSupplier isSynchronized, Consumer<PortFindings> onFindings) {
+        if (!isOn(config)) {
+            return;
+        }
+        listener = onFindings;
+        file = saved;
+        if (saved != null) {
+            remembered.load(saved.open(() -> Stream.concat(
+                    remembered.rows(), requests.all().flatMap(instance -> Stream.ofNullable(instance.row())))));
+            reviewRememberedSoon(isSynchronized);
+        }
+        requests.start(() -> loop.execute(() -> scheduleRound(0)));
+    }
+
+    private void reviewRememberedSoon(BooleanSupplier isSynchronized) {
+        if (remembered.isEmpty()) {
+            return;
+        }
+        loop.after(Duration.ofSeconds(1), () -> {
+            if (isSynchronized.getAsBoolean()) {
+                hasNewFindings |= remembered.review(holds.get(), this::saveSoon);
+                // At once, or the file would lack a returned instance until the next round.
+                nextRound.cancel();
+                runRound();
+            }
+            reviewRememberedSoon(isSynchronized);
+        });
+    }
+
+    private void scheduleRound(long wantedAt) {
+        long now = requests.now();
+        long at = Math.max(wantedAt, now + ROUND_NANOS);
+        if (at < nextRoundAt) {
+            nextRound.cancel();
+            nextRoundAt = at;
+            nextRound = loop.after(Duration.ofNanos(at - now), this::runRound);
+        }
+    }
+
+    private void runRound() {
+        nextRoundAt = NEVER;
+        Round round = new Round(requests.now(), requests.lastRenewalAt(), pauses.isRecovering());
+        requests.takeChanged().forEach(instance -> examine(instance, round));
+        while (!timers.isEmpty() && timers.first().dueAt <= round.now) {
+            examine(timers.first(), round);
+        }
+        if (connects.runRound()) {
+            scheduleRound(0);
+        } else if (!timers.isEmpty()) {
+            scheduleRound(timers.first().dueAt);
+        }
+        if (hasNewFindings) {
+            hasNewFindings = false;
+            // Map.copyOf is slow for many keys with similar hash codes.
+            Map<InstanceKey, HoldReason> all = new HashMap<>(held);
+            all.putAll(remembered.findings().held());
+            findings = new PortFindings(
+                    Collections.unmodifiableMap(all), remembered.findings().accepting());
+            listener.accept(findings);
+        }
+    }
+
+    /** The state of the node at the start of a round. After a pause, renewals may still wait in its sockets. */
+    private record Round(long now, long lastRenewalAt, boolean isAfterPause) {}
+
+    private void examine(TrackedInstance instance, Round round) {
+        synchronized (instance) {
+            boolean isForgotten = requests.get(instance.key) != instance;
+            if (isForgotten && instance.target == null) {
+                return;
+            }
+            LiveInstance listed = isForgotten ? null : replica.own(instance.key);
+            if (listed == null) {
+                requests.forget(instance);
+                instance.target = null;
+            } else if (instance.follow(listed, isHome(listed.lease()), settings, round.now)) {
+                watchClaims(instance, null);
+            }
+            InstancePort target = instance.target;
+            boolean isDirect = target != null && target.isAt(instance.source);
+            watchClaims(instance, isDirect ? target : null);
+            watchConnection(instance, isDirect ? instance.connection : null, round.now);
+            long dueAt = listed == null || target == null ? NEVER : checkLateness(instance, listed, round);
+            setTimer(instance, Math.min(dueAt, planConnect(instance, round.now)));
+            report(instance);
+        }
+    }
+
+    /** An operator's change replaces the lease, so for a moment only the record names this home. */
+    private boolean isHome(Lease lease) {
+        return lease.isHome()
+                || replica.leases()
+                        .otherHome(lease)
+                        .filter(replica.self()::equals)
+                        .isPresent();
+    }
+
+    private void watchClaims(TrackedInstance instance, @Nullable InstancePort port) {
+        if (port == null && instance.claims != null) {
+            requests.claims.release(instance.claims);
+            instance.claims = null;
+        } else if (port != null && instance.claims == null && !port.address().isLoopbackAddress()) {
+            instance.claims = requests.claims.watch(Namespace.of(instance.key), port);
+        }
+    }
+
+    private void watchConnection(TrackedInstance instance, @Nullable ClientConnection connection, long now) {
+        ConnectionUsers.move(instance, connection, requests);
+        if (connection != null && connection.isClosedByClient()) {
+            instance.evidence.closed(now);
+        }
+    }
+
+    /** Notes a missed renewal and a reused address, and returns when to check again. */
+    private long checkLateness(TrackedInstance instance, LiveInstance listed, Round round) {
+        Evidence evidence = instance.evidence;
+        if ((evidence.isConcluded() && !evidence.mayHaveSurvived())
+                || (instance.claims == null && evidence.coverage() != PortCoverage.COVERED)) {
+            return NEVER;
+        }
+        long renewalDueAt = evidence.renewalDueAt(listed.encoded().lease());
+        long lateAt = renewalDueAt + 2 * SECOND;
+        InstanceKey rival = instance.claims == null ? null : instance.claims.rivalOf(instance.key, evidence.heardAt());
+        if (evidence.isConcluded()) {
+            if (round.now >= lateAt || rival != null) {
+                evidence.endRechecks();
+            }
+            return round.now + SECOND;
+        }
+        if (round.now >= lateAt && !round.isAfterPause) {
+            if (round.lastRenewalAt > renewalDueAt + SECOND) {
+                evidence.late();
+            }
+            if (rival != null
+                    && (evidence.isLate()
+                            || replica.leases().remaining(listed.lease()).isZero())) {
+                evidence.addressReused();
+                addEvent(
+                        instance.key,
+                        "missed a renewal, and " + Namespace.shown(rival) + " has registered its address "
+                                + instance.target);
+            }
+        }
+        // Whole seconds, so that a settled fleet wakes the loop at most once a second.
+        return (Math.max(lateAt - 1, round.now) / SECOND + 1) * SECOND;
+    }
+
+    /** Queues a connect that is due, or returns the time of a later one. */
+    private long planConnect(TrackedInstance instance, long now) {
+        boolean canConnect = instance.target != null && instance.source != null && !instance.isConnecting;
+        long at = canConnect ? instance.evidence.nextConnectAt() : NEVER;
+        if (at > now) {
+            connects.remove(instance);
+            return at;
+        }
+        connects.add(instance, instance.evidence.priority(), () -> connect(instance));
+        return NEVER;
+    }
+
+    private void connect(TrackedInstance instance) {
+        synchronized (instance) {
+            InstancePort target = instance.target;
+            // A request may have arrived during this round.
+            if (target == null || instance.source == null || instance.evidence.nextConnectAt() > requests.now()) {
+                return;
+            }
+            Evidence.Attempt attempt = instance.evidence.attempt();
+            instance.isConnecting =
+                    connects.connect(target, instance.source, result -> connected(instance, target, attempt, result));
+            if (!instance.isConnecting) {
+                instance.evidence.notAllowed();
+            }
+        }
+    }
+
+    private void connected(
+            TrackedInstance instance, InstancePort target, Evidence.Attempt attempt, PortConnector.Result result) {
+        synchronized (instance) {
+            instance.isConnecting = false;
+            String occasion = instance.evidence.connected(attempt, result, requests.now());
+            if (pauses.isRecovering()) {
+                // The client has probably closed because this node did not answer.
+                instance.evidence.forgetCloses();
+            }
+            if (occasion != null) {
+                addEvent(instance.key, occasion + "; " + target.describe(result));
+            }
+        }
+        requests.changed(instance);
+    }
+
+    private void setTimer(TrackedInstance instance, long dueAt) {
+        if (dueAt == instance.dueAt) {
+            return;
+        }
+        if (instance.dueAt != NEVER) {
+            timers.remove(instance);
+        }
+        instance.dueAt = dueAt;
+        instance.timerNumber = timerNumbers++;
+        if (dueAt != NEVER) {
+            timers.add(instance);
+        }
+    }
+
+    private void report(TrackedInstance instance) {
+        HoldReason reason = instance.target == null ? null : instance.evidence.hold();
+        HoldReason before = reason == null ? held.remove(instance.key) : held.put(instance.key, reason);
+        hasNewFindings |= reason != before;
+        if (instance.isSaved != (instance.row() != null)) {
+            instance.isSaved = !instance.isSaved;
+            saveSoon();
+        }
+    }
+
+    private void saveSoon() {
+        if (file != null) {
+            file.saveSoon();
+        }
+    }
+
+    /** The replica's lock keeps the event from following a removal, which must stay the last event. */
+    private void addEvent(InstanceKey key, String says) {
+        loop.execute(() -> replica.readLocked(locked -> {
+            if (replica.get(key) != null) {
+                history.add(key, EventType.CHECKED, says, "");
+            }
+        }));
+    }
+
+    public PortFindings findings() {
+        return findings;
+    }
+
+    /** The number of connects that have ended with a result. */
+    public long connects(PortConnector.Result result) {
+        return connects.count(result);
+    }
+
+    /**
+     * Counts the instances of this home by {@link PortCoverage#label}; empty if detection is off. A count examines all, so
+     * it is reused for a second for each 1,000 instances, and at most for a minute.
+     */
+    public Map<String, Integer> coverage() {
+        if (!isOn(config)) {
+            return Map.of();
+        }
+        long now = requests.now();
+        Count last = lastCount;
+        if (last != null && now - last.validUntil < 0) {
+            return last.byLabel;
+        }
+        Map<PortCoverage, Integer> counts = new EnumMap<>(PortCoverage.class);
+        List<InstanceKey> own = replica.leases().ownInstances();
+        for (InstanceKey key : own) {
+            TrackedInstance instance = requests.get(key);
+            counts.merge(instance == null ? PortCoverage.UNTRACKED : instance.coverage(), 1, Integer::sum);
+        }
+        Map<String, Integer> byLabel = new LinkedHashMap<>();
+        for (PortCoverage each : PortCoverage.values()) {
+            byLabel.put(each.label(), counts.getOrDefault(each, 0));
+        }
+        lastCount = new Count(Collections.unmodifiableMap(byLabel), now + Math.min(own.size() / 1_000, 60) * SECOND);
+        return byLabel;
+    }
+
+    @Override
+    public void close() {
+        if (file != null) {
+            file.close();
+        }
+    }
+}

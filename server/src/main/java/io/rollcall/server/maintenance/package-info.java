@@ -1,0 +1,7 @@
+/**
+ * Takes instances out of service for a deployment or a repair, and puts them back.
+ */
+@NullMarked
+package io.rollcall.server.maintenance;
+
+import org.jspecify.annotations.NullMarked;

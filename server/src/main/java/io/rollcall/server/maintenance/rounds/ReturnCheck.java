@@ -1,0 +1,108 @@
+package io.rollcall.server.maintenance.rounds;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.replication.replica.values.Overlay;
+import io.rollcall.server.maintenance.documents.MaintenanceDocument.Wait;
+import io.rollcall.server.maintenance.rounds.MaintenanceRequest.Flag;
+import io.rollcall.server.maintenance.rules.Baseline;
+import io.rollcall.server.platform.StoredName;
+import io.rollcall.server.platform.logging.Words;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether the instances of a rule are ready for calls.
+ *
+ * @param oldUntil the newest lastDirtyTimestamp of each application's old processes
+ * @param checks whether each entry with a health check has passed it since the command began
+ */
+record ReturnCheck(
+        Selection selection, Baseline baseline, ToLongFunction<StoredName> oldUntil, Map<InstanceKey, Boolean> checks) {
+
+    /** Returns what the end of the rule still waits for. */
+    Optional<Progress> waiting() {
+        MaintenanceRequest request = selection.request();
+        List<Match> ready = new ArrayList<>();
+        List<Progress.Finding> unready = new ArrayList<>();
+        Set<StoredName> restarted = selection.matches().stream()
+                .filter(this::isNew)
+                .map(Match::application)
+                .collect(Collectors.toSet());
+        int harmful = 0;
+        for (Match match : selection.matches()) {
+            String why = whyNotReady(match, restarted);
+            if (why == null) {
+                ready.add(match);
+                continue;
+            }
+            unready.add(new Progress.Finding(match.shown(), why));
+            // A new weight can remove the obstacle.
+            if (match.fault() == null
+                    && (match.obstacle() == null
+                            || (request.weight() != null
+                                    && Overlay.hasWeightZero(match.shown().encoded())))) {
+                harmful++;
+            }
+        }
+        Baseline present = Match.count(Match.withoutReplaced(ready.stream()));
+        for (StoredName application : baseline.applications()) {
+            Baseline.Counts before = baseline.of(application);
+            Baseline.Counts now = present.of(application);
+            // A standby that returns first must not stand in for an instance that had calls.
+            int returned = request.selector().isWholeHost()
+                    ? now.expected() + now.keptOut()
+                    : now.expected() + Math.max(0, now.keptOut() - before.keptOut());
+            int awaited = before.awaitedBy(request.selector());
+            if (returned < awaited) {
+                // A line of progress names only the first instances.
+                unready.sort(Comparator.comparing(
+                        each -> !StoredName.of(each.instance().key()).equals(application)));
+                return waiting(request.name(application) + " (" + returned + " of " + awaited + " ready)", unready);
+            }
+        }
+        if (ready.isEmpty()) {
+            return waiting("one instance to be ready", unready);
+        }
+        return harmful == 0
+                ? Optional.empty()
+                : waiting(Words.counted(harmful, "instance") + " that must not get calls yet", unready);
+    }
+
+    private static Optional<Progress> waiting(String subject, List<Progress.Finding> unready) {
+        String advice = unready.isEmpty() ? "; if no more will register, add --force" : "";
+        return Optional.of(Progress.waiting(Wait.INSTANCES, subject + advice, List.of(), unready));
+    }
+
+    private @Nullable String whyNotReady(Match match, Set<StoredName> restarted) {
+        if (!match.isFit()) {
+            return match.whyNotLiving();
+        }
+        if (match.shown().isRemembered()) {
+            return "has not renewed since the restart of the registry";
+        }
+        Boolean hasPassed = checks.get(match.key());
+        if (hasPassed != null) {
+            return hasPassed ? null : "has not passed its next health check yet";
+        }
+        if (selection.request().has(Flag.NO_RESTART) || isNew(match)) {
+            return null;
+        }
+        if (match.shown().kind().isPersistent()) {
+            return "is an entry without a health check; register it again, or add --no-restart";
+        }
+        return restarted.contains(match.application())
+                ? "is an old registration; if its process has ended, wait for its lease or use rollcall cancel"
+                : "has not restarted; if it need not, add --no-restart";
+    }
+
+    private boolean isNew(Match match) {
+        return match.dirty() > oldUntil.applyAsLong(match.application());
+    }
+}

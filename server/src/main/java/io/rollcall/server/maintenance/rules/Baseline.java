@@ -1,0 +1,89 @@
+package io.rollcall.server.maintenance.rules;
+
+import io.rollcall.server.platform.StoredName;
+import io.rollcall.server.registry.selectors.EncodedWords;
+import io.rollcall.server.registry.selectors.RuleTarget;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** What a rule covered before the deployment. The end of the rule waits for as many new instances. */
+public record Baseline(Map<StoredName, Counts> byApplication) {
+    public static final Baseline EMPTY = new Baseline(Map.of());
+
+    /**
+     * The matching instances of one application.
+     *
+     * @param expected how many were living, or were announced
+     * @param keptOut how many reported UP, but got no calls because of another rule, an override or a weight
+     * @param newestDirty the newest lastDirtyTimestamp of all of them
+     */
+    public record Counts(int expected, int keptOut, long newestDirty) {
+        public static final Counts NONE = new Counts(0, 0, 0);
+
+        /** How many must return. A reboot also restarts the instances that were kept out, but a deployment may not. */
+        public int awaitedBy(RuleTarget rule) {
+            return rule.isWholeHost() ? expected + keptOut : expected;
+        }
+
+        public Counts plus(Counts other) {
+            return new Counts(
+                    expected + other.expected, keptOut + other.keptOut, Math.max(newestDirty, other.newestDirty));
+        }
+    }
+
+    public Baseline {
+        byApplication = Map.copyOf(byApplication);
+    }
+
+    public Counts of(StoredName application) {
+        return byApplication.getOrDefault(application, Counts.NONE);
+    }
+
+    public List<StoredName> applications() {
+        return byApplication.keySet().stream()
+                .sorted(Comparator.comparing(StoredName::text))
+                .toList();
+    }
+
+    /** Adds applications and advances timestamps. The numbers stay, because instances may have stopped since. */
+    public Baseline updatedBy(Baseline later) {
+        Map<StoredName, Counts> next = new HashMap<>(byApplication);
+        later.byApplication.forEach((application, counts) ->
+                next.merge(application, counts, (known, now) -> known.plus(new Counts(0, 0, now.newestDirty))));
+        return new Baseline(next);
+    }
+
+    public Baseline expecting(StoredName application, int instances) {
+        Map<StoredName, Counts> next = new HashMap<>(byApplication);
+        next.put(application, new Counts(instances, 0, of(application).newestDirty));
+        return new Baseline(next);
+    }
+
+    Baseline within(RuleTarget target) {
+        Map<StoredName, Counts> next = new HashMap<>(byApplication);
+        next.keySet().removeIf(application -> !target.covers(application.namespace()));
+        return new Baseline(next);
+    }
+
+    String text() {
+        return EncodedWords.join(applications().stream()
+                .flatMap(app -> Stream.of(app, of(app).expected, of(app).keptOut, of(app).newestDirty)));
+    }
+
+    /** Throws IllegalArgumentException for a malformed text. */
+    static Baseline parse(String text) {
+        Map<StoredName, Counts> counts = new HashMap<>();
+        for (List<String> words : EncodedWords.groups(text, 4)) {
+            counts.put(
+                    new StoredName(words.get(0)),
+                    new Counts(
+                            Integer.parseInt(words.get(1)),
+                            Integer.parseInt(words.get(2)),
+                            Long.parseLong(words.get(3))));
+        }
+        return new Baseline(counts);
+    }
+}

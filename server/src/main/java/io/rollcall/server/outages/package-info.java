@@ -1,0 +1,7 @@
+/**
+ * One verdict for each application, from its instances, its recent past and the settings. {@link Verdicts} is the entry.
+ */
+@NullMarked
+package io.rollcall.server.outages;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The file with all persistent entries that {@code rollcall snapshot} saves and restores. */
-@NullMarked
-package io.rollcall.server.protocol.v1.backup;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Judges a node by its documents, for {@code doctor}, {@code cluster}, {@code raft status} and the page. The rules are
- * pure functions, so a command can judge a node of the last release: a field that is missing gives no finding.
- */
-@NullMarked
-package io.rollcall.server.protocol.v1.findings;
-
-import org.jspecify.annotations.NullMarked;

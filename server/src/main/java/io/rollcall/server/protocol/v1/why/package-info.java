@@ -1,5 +1,0 @@
-/** Explains the state of an instance from the documents of several nodes, for {@code rollcall why} and the page. */
-@NullMarked
-package io.rollcall.server.protocol.v1.why;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,7 +1,0 @@
-/**
- * One verdict for each application, from its instances, its recent past and the settings. {@link Verdicts} is the entry.
- */
-@NullMarked
-package io.rollcall.server.registry.verdict;
-
-import org.jspecify.annotations.NullMarked;

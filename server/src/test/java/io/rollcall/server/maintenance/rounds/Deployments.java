@@ -1,0 +1,94 @@
+package io.rollcall.server.maintenance.rounds;
+
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.LeaseTerms;
+import io.rollcall.client.model.Port;
+import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.maintenance.documents.MaintenanceDocument;
+import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.node.VirtualTime;
+import io.rollcall.server.platform.http.reply.ProblemException;
+import io.rollcall.server.registry.Caller;
+import jakarta.ws.rs.core.MultivaluedHashMap;
+import jakarta.ws.rs.core.MultivaluedMap;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Registers instances, and runs requests without HTTP, so that only the node's own waits move the clock. */
+final class Deployments {
+    private final VirtualTime time;
+    private final Map<LocalNode, Coordinator> coordinators = new HashMap<>();
+
+    Deployments(VirtualTime time) {
+        this.time = time;
+    }
+
+    /** A process that has just started on the host web-NUMBER. */
+    Instance process(String app, String id, int host) {
+        time.pass(Duration.ofMillis(1));
+        return Instance.of(
+                        app,
+                        id,
+                        "web-" + host,
+                        "10.0.0." + host,
+                        new Port(8000 + Math.floorMod(id.hashCode(), 1000), true))
+                .withLease(new LeaseTerms(30, 3_000))
+                .withLastDirtyTimestamp(time.millis());
+    }
+
+    /** Runs a line such as "on app=orders host=web-1". Returns the state or the problem's code, with all texts. */
+    String run(LocalNode at, String line) {
+        CompletableFuture<String> answer = start(at, line, () -> false);
+        time.passUntil(answer::isDone);
+        return answer.join();
+    }
+
+    CompletableFuture<String> start(LocalNode at, String line, BooleanSupplier hasHungUp) {
+        MultivaluedMap<String, String> query = new MultivaluedHashMap<>();
+        Stream.of(line.split(" ", -1))
+                .skip(1)
+                .map(word -> word.split("=", 2))
+                .forEach(pair -> query.add(pair[0], pair.length == 1 ? "true" : pair[1]));
+        var request = MaintenanceRequest.parse(query, List.copyOf(query.keySet()), Namespace.PUBLIC, Caller.NODE);
+        Coordinator coordinator = coordinators.computeIfAbsent(at, first -> new Coordinator(at.node.maintenance()));
+        Supplier<Coordinator.Operation> operation = () -> line.startsWith("on ")
+                ? new OnOperation(coordinator, request, false)
+                : new OffOperation(coordinator, request);
+        return coordinator
+                .run(operation, request.timeout(), hasHungUp)
+                .thenApply(Deployments::describe)
+                .exceptionally(failure -> {
+                    if (failure.getCause() instanceof ProblemException refusal) {
+                        return refusal.problem().code() + ": " + refusal.getMessage();
+                    }
+                    throw new AssertionError(failure);
+                })
+                .toCompletableFuture();
+    }
+
+    private static String describe(MaintenanceDocument answer) {
+        return Objects.requireNonNullElse(answer.waitsFor(), answer.state()) + ": " + answer.message()
+                + answer.instances().stream()
+                        .filter(row -> row.problem() != null)
+                        .map(row -> "\n" + row.instance().id() + " " + row.problem())
+                        .collect(Collectors.joining())
+                + answer.warnings().stream().map(warning -> "\n" + warning).collect(Collectors.joining());
+    }
+
+    /** The ids of ORDERS that get calls. */
+    static List<String> up(LocalNode at) {
+        return at.node.reader().list(Namespace.PUBLIC).instances("ORDERS").stream()
+                .filter(each -> each.status() == InstanceStatus.UP)
+                .map(each -> each.key().id())
+                .toList();
+    }
+}
