@@ -152,8 +152,33 @@ final class ArchitectureRules {
      * The groups of the server from top to bottom; the first is {@code Main}. A group imports only those below it, so a
      * running node needs nothing of the command line.
      */
-    static final List<String> SERVER_GROUPS =
-            List.of("", "cli", "node", "protocol", "remotes", "feature", "cluster", "registry", "platform");
+    static final List<String> SERVER_GROUPS = List.of(
+            "",
+            "cli",
+            "node",
+            "protocol",
+            "diagnosis",
+            "remotes",
+            "feature",
+            "backup",
+            "maintenance",
+            "outages",
+            "liveness",
+            "api",
+            "cluster",
+            "registry",
+            "platform");
+
+    /** The features. Only their routes, which are in {@code protocol}, know the HTTP server. */
+    static final List<String> FEATURES = List.of("diagnosis", "backup", "maintenance", "outages", "liveness");
+
+    static ArchRule knowsNoHttpServer(String root, List<String> packages) {
+        return noClasses()
+                .that(isBelow(packages.stream().map(name -> root + "." + name).toList()))
+                .should()
+                .dependOnClassesThat(isBelow(List.of("jakarta", "org.glassfish")))
+                .as(packages + " use neither Jakarta nor Grizzly");
+    }
 
     /** The folders of the registry that a list passes, in that order. */
     static final List<String> LIST_FOLDERS = List.of("view", "holds", "compose", "read");

@@ -1,6 +1,7 @@
 package io.rollcall.server;
 
 import static io.rollcall.server.ArchitectureRules.EVERY_PACKAGE_IS_NULL_MARKED;
+import static io.rollcall.server.ArchitectureRules.FEATURES;
 import static io.rollcall.server.ArchitectureRules.LIST_FOLDERS;
 import static io.rollcall.server.ArchitectureRules.NAMES_SAY_WHAT_A_CLASS_IS;
 import static io.rollcall.server.ArchitectureRules.NOTHING_BELOW_KNOWS_THE_SERVER;
@@ -14,6 +15,7 @@ import static io.rollcall.server.ArchitectureRules.asksNoLeaseForTheMode;
 import static io.rollcall.server.ArchitectureRules.importsOnlyBelow;
 import static io.rollcall.server.ArchitectureRules.importsOnlyEarlier;
 import static io.rollcall.server.ArchitectureRules.independentPackagesIn;
+import static io.rollcall.server.ArchitectureRules.knowsNoHttpServer;
 import static io.rollcall.server.ArchitectureRules.makesThreadsAndNothingElse;
 import static io.rollcall.server.ArchitectureRules.noCyclesAtAnyDepth;
 import static io.rollcall.server.ArchitectureRules.noCyclesIn;
@@ -81,11 +83,14 @@ class ArchitectureTest {
         rules.put("nothing knows the server", NOTHING_BELOW_KNOWS_THE_SERVER);
         rules.put("replication starts nothing", REPLICATION_STARTS_NOTHING_AND_SPEAKS_NO_HTTP);
         rules.put("server groups", importsOnlyBelow("io.rollcall.server", SERVER_GROUPS));
+        rules.put("features know no HTTP server", knowsNoHttpServer("io.rollcall.server", FEATURES));
         rules.put("no protocol imports another", independentPackagesIn(PROTOCOLS));
         rules.put("the node knows only features", usesOnlyFeatures("io.rollcall.server.node", PROTOCOLS));
         rules.put("folders of a list", importsOnlyEarlier("io.rollcall.server.registry", LIST_FOLDERS));
         rules.put("protocols use the reader", readsOnlyThroughTheReader(PROTOCOLS));
-        rules.put("shared code uses the reader", readsOnlyThroughTheReader("io.rollcall.server.[feature|cluster]"));
+        rules.put(
+                "shared code uses the reader",
+                readsOnlyThroughTheReader("io.rollcall.server.[diagnosis|feature|backup|maintenance|api|cluster]"));
         rules.put("protocols use the kind", asksNoLeaseForTheMode(PROTOCOLS));
         rules.put("ambient", TIME_CHANCE_AND_THREADS_COME_IN_AT_ONE_PLACE);
         rules.put("workers", makesThreadsAndNothingElse(WORKERS));
@@ -108,7 +113,7 @@ class ArchitectureTest {
         try (Stream<Path> files = Files.walk(Path.of("src/main/java/io/rollcall/server"))) {
             List<String> reading = new ArrayList<>();
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                if (file.toString().matches(".*/server/(platform/http|protocol|remotes|feature|cluster)/.*")
+                if (!file.toString().matches(".*/server/(cli|platform/(?!http/)[^/]+)/.*")
                         && credentials.matcher(Files.readString(file)).find()) {
                     reading.add(file.getFileName().toString());
                 }
@@ -228,6 +233,7 @@ class ArchitectureTest {
                         "BypassesTheReader.own",
                         "BypassesTheReader.remotes"),
                 of(asksNoLeaseForTheMode("io.rollcall.server.planted"), "BypassesTheReader.isPersistent"),
+                of(knowsNoHttpServer("io.rollcall.server", List.of("planted")), "CountingResource"),
                 of(EVERY_PACKAGE_IS_NULL_MARKED, "planted.cycle.one.One"),
                 of(RESOURCES_HAVE_ONLY_FINAL_FIELDS, "CountingResource.requests"));
     }

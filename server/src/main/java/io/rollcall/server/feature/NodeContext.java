@@ -7,10 +7,9 @@ import io.rollcall.server.cluster.Peers;
 import io.rollcall.server.cluster.ReceiptRelay;
 import io.rollcall.server.cluster.settings.IneffectiveSetting;
 import io.rollcall.server.cluster.settings.SharedValue;
-import io.rollcall.server.liveness.ClusterHolds;
-import io.rollcall.server.liveness.crashes.CrashDetector;
-import io.rollcall.server.maintenance.rules.MaintenanceParts;
-import io.rollcall.server.outages.Verdicts;
+import io.rollcall.server.liveness.ClusterLiveness;
+import io.rollcall.server.maintenance.Maintenance;
+import io.rollcall.server.outages.Outages;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.config.Config;
@@ -54,8 +53,6 @@ public interface NodeContext extends NodeState {
         return core().reader();
     }
 
-    Verdicts verdicts();
-
     default HeapBudget budget() {
         return core().budget();
     }
@@ -63,11 +60,11 @@ public interface NodeContext extends NodeState {
     /** The time after a restart in which the node must not report an application as missing. */
     RestartGrace grace();
 
-    ClusterHolds holds();
+    ClusterLiveness liveness();
 
-    CrashDetector crashes();
+    Outages outages();
 
-    MaintenanceParts maintenance();
+    Maintenance maintenance();
 
     /** Runs the saves of the node's files, and lists those that have failed. */
     UnsavedFiles unsavedFiles();

@@ -16,18 +16,10 @@ import io.rollcall.server.cluster.settings.IneffectiveSetting;
 import io.rollcall.server.cluster.settings.SharedValue;
 import io.rollcall.server.feature.Feature;
 import io.rollcall.server.feature.NodeContext;
-import io.rollcall.server.liveness.ClusterHolds;
+import io.rollcall.server.liveness.ClusterLiveness;
 import io.rollcall.server.liveness.HoldFile;
-import io.rollcall.server.liveness.crashes.ClientRequests;
-import io.rollcall.server.liveness.crashes.CrashDetector;
-import io.rollcall.server.liveness.crashes.PortFile;
-import io.rollcall.server.maintenance.rules.ClusterRules;
-import io.rollcall.server.maintenance.rules.MaintenanceParts;
-import io.rollcall.server.maintenance.rules.Rulebook;
-import io.rollcall.server.outages.ClusterVerdicts;
-import io.rollcall.server.outages.OutagePolicy;
-import io.rollcall.server.outages.VerdictUpdates;
-import io.rollcall.server.outages.Verdicts;
+import io.rollcall.server.maintenance.Maintenance;
+import io.rollcall.server.outages.Outages;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.Pauses;
 import io.rollcall.server.platform.access.AccessControl;
@@ -48,7 +40,6 @@ import io.rollcall.server.platform.http.route.Route;
 import io.rollcall.server.platform.http.workers.Workers;
 import io.rollcall.server.platform.issuers.Issuers;
 import io.rollcall.server.platform.measurement.MetricPage;
-import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.platform.tls.CertificateWarnings;
 import io.rollcall.server.platform.tls.TlsFiles;
 import io.rollcall.server.platform.tls.TlsReport;
@@ -98,11 +89,9 @@ public final class Node implements NodeContext, AutoCloseable {
     private final Peers peers;
     private final UnsavedFiles unsaved = new UnsavedFiles();
     private final RestartGrace grace;
-    private final ClusterHolds holds;
-    private final CrashDetector crashes;
-    private final ClusterRules drains;
-    private final MaintenanceParts maintenance;
-    private final Verdicts verdicts;
+    private final ClusterLiveness liveness;
+    private final Outages outages;
+    private final Maintenance maintenance;
 
     private final StartSequence sequence;
     private final Restart restart;
@@ -139,12 +128,7 @@ public final class Node implements NodeContext, AutoCloseable {
                         environment.heapBytes()),
                 this::trusts,
                 this::mayBeRead);
-        verdicts =
-                new Verdicts(core.publisher(), core.views(), core.pods(), environment.wall(), OutagePolicy.of(config));
-        verdicts.follow(core.replica());
-        ClientRequests requests = new ClientRequests(core.replica(), core.budget(), environment::nanos);
-        core.replica().onInstanceEvent(requests);
-        core.registry().onRequest(requests);
+        outages = new Outages(core, config, environment.wall(), this::peers);
         pauses = new Pauses(environment::nanos);
         clock = new NodeClock(clockLoop, core.replica().expiry(), pauses, this::check);
         standing = new OwnStanding(core::announce);
@@ -196,21 +180,11 @@ public final class Node implements NodeContext, AutoCloseable {
 
         grace = new RestartGrace(config, environment::nanos);
         Loop listLoop = environment.loop("last-list");
-        holds = new ClusterHolds(
-                core,
-                config,
-                environment,
-                this::peers,
-                standing::isCutOff,
-                config.get(Keys.REMEMBER)
-                        ? Optional.of(new HoldFile(config.nodeFile("holds"), listLoop, this::flushList, unsaved))
-                        : Optional.empty());
-        crashes = new CrashDetector(
-                config, environment, core.replica(), requests, core.registry().history(), core.reader()::holds, pauses);
-        Rulebook rules = new Rulebook(core.budget().heapBytes(), core::applyRules);
-        core.budget().report(Share.REGISTRY, rules::bytes);
-        drains = new ClusterRules(core.registry(), rules, config, environment, this::peers, unsaved);
-        maintenance = new MaintenanceParts(core, rules, drains, this::peers, deliveries, config, environment);
+        Optional<HoldFile> holdFile = config.get(Keys.REMEMBER)
+                ? Optional.of(new HoldFile(config.nodeFile("holds"), listLoop, this::flushList, unsaved))
+                : Optional.empty();
+        liveness = new ClusterLiveness(core, config, environment, this::peers, standing, pauses, holdFile, unsaved);
+        maintenance = new Maintenance(core, config, environment, this::peers, deliveries, unsaved);
         parts = this.features.stream().map(feature -> feature.open(this)).toList();
         peers = parts.stream()
                 .flatMap(part -> part.peers().stream())
@@ -218,10 +192,10 @@ public final class Node implements NodeContext, AutoCloseable {
                 .orElseThrow();
         deliveryPeers.answerWith(deliveries);
         receipts.answerPeers();
-        holds.answerPeers();
+        liveness.answerPeers();
         settings = new IneffectiveSettings(this, parts, peers);
         settings.exchange().answerPeers();
-        drains.load();
+        maintenance.load();
         sequence = new StartSequence(peers, !config.get(Keys.PEERS).isEmpty(), listLoop);
         restart = new Restart(this, parts, listLoop);
         restart.loadSoon();
@@ -256,10 +230,7 @@ public final class Node implements NodeContext, AutoCloseable {
     public void start() throws IOException {
         try {
             restart.load();
-            PortFile ports = config.get(Keys.REMEMBER)
-                    ? new PortFile(config.nodeFile("ports"), environment.loop("port-file"), unsaved)
-                    : null;
-            crashes.start(ports, this::isSynchronized, holds::found);
+            liveness.startProbes(this::isSynchronized);
             listen();
             if (config.get(Keys.REMEMBER)) {
                 new AddressFile(
@@ -290,11 +261,9 @@ public final class Node implements NodeContext, AutoCloseable {
     }
 
     private void runStartSequence() {
-        VerdictUpdates updates = verdicts.start(
-                this::isSynchronized, standing::mayBeCutOff, core.replica().expiry()::hasSilentNode);
-        new ClusterVerdicts(updates, peers.questions(), config).follow(holds, sequence);
-        holds.start(sequence);
-        drains.addTo(sequence);
+        outages.start(this::isSynchronized, standing, liveness.holds(), sequence);
+        liveness.holds().start(sequence);
+        maintenance.cluster().addTo(sequence);
         restart.addTo(sequence);
         sequence.run(restart::hasRecords, this::hasCopiedAll, restart::beginReads);
     }
@@ -341,8 +310,8 @@ public final class Node implements NodeContext, AutoCloseable {
             }
         }
 
-        holds.wake(view);
-        drains.check(view);
+        liveness.holds().wake(view);
+        maintenance.cluster().check(view);
         referral.check(entries);
         readiness.check(entries);
         recompressor.check();
@@ -418,22 +387,17 @@ public final class Node implements NodeContext, AutoCloseable {
     }
 
     @Override
-    public ClusterHolds holds() {
-        return holds;
+    public ClusterLiveness liveness() {
+        return liveness;
     }
 
     @Override
-    public CrashDetector crashes() {
-        return crashes;
+    public Outages outages() {
+        return outages;
     }
 
     @Override
-    public Verdicts verdicts() {
-        return verdicts;
-    }
-
-    @Override
-    public MaintenanceParts maintenance() {
+    public Maintenance maintenance() {
         return maintenance;
     }
 
@@ -541,7 +505,7 @@ public final class Node implements NodeContext, AutoCloseable {
         evenIfItFails(server::close);
         lastFirst.forEach(part -> evenIfItFails(part::close));
         evenIfItFails(restart::close);
-        evenIfItFails(crashes::close);
+        evenIfItFails(liveness::close);
         evenIfItFails(persistence::close);
         http.workers().close();
         http.connections().close();

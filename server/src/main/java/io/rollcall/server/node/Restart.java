@@ -206,7 +206,7 @@ final class Restart {
             settle();
             return;
         }
-        node.holds().endStart();
+        node.liveness().holds().endStart();
         if (grace.isInNetwork()) {
             assumeEarlierClients();
         }
@@ -256,7 +256,7 @@ final class Restart {
         }
         // First, because the list must be saved before the holds.
         Optional.ofNullable(keeper).ifPresent(ListKeeper::start);
-        node.holds().endStart();
+        node.liveness().holds().endStart();
         knowsAtNanos = loop.nanos() + graceTime.toNanos();
         settled = true;
     }

@@ -3,12 +3,10 @@ package io.rollcall.server.outages;
 import io.rollcall.server.cluster.PeerQuestion;
 import io.rollcall.server.cluster.PeerQuestions;
 import io.rollcall.server.cluster.StartSequence;
-import io.rollcall.server.cluster.TextCodec;
 import io.rollcall.server.liveness.ClusterHolds;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
-import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -19,28 +17,20 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * asks its peers for their outages only at its start. After that, each node pushes its own news. A stopped
  * application therefore causes no messages.
  */
-public final class ClusterVerdicts {
-    private static final OutageNewsCodec CODEC = new OutageNewsCodec();
+final class ClusterVerdicts {
+    static final OutageNewsCodec CODEC = new OutageNewsCodec();
     private static final PeerQuestion<PeerQuestion.None, OutageNews> KNOWN =
             PeerQuestion.withoutParameters("outages", CODEC);
 
     /** A one-way notification: peers send no answer. */
     private static final PeerQuestion<OutageNews, OutageNews> NEWS = new PeerQuestion<>("outage-news", CODEC, CODEC);
 
-    /** Tells the peers of a retirement. The sender has checked the operator's rights. */
-    public static final PeerQuestion<Retirement, Retirement.Result> RETIRE = new PeerQuestion<>(
-            "outage-end",
-            TextCodec.of(
-                    one -> CODEC.encode(new OutageNews(List.of(), List.of(), List.of(one))), text -> CODEC.decode(text)
-                            .flatMap(news -> news.retirements().stream().findFirst())),
-            TextCodec.ofNames(Retirement.Result.class));
-
     private final VerdictUpdates updates;
     private final PeerQuestions questions;
     private final Queue<OutageNews> answers = new ConcurrentLinkedQueue<>();
     private final boolean hasPeers;
 
-    public ClusterVerdicts(VerdictUpdates updates, PeerQuestions questions, Config config) {
+    ClusterVerdicts(VerdictUpdates updates, PeerQuestions questions, Config config) {
         this.updates = updates;
         this.questions = questions;
         hasPeers = !config.get(Keys.PEERS).isEmpty();
@@ -49,7 +39,7 @@ public final class ClusterVerdicts {
     /**
      * Subscribes to the held instances, and begins to answer the peers. Call this before {@link ClusterHolds#start}.
      */
-    public void follow(ClusterHolds holds, StartSequence start) {
+    void follow(ClusterHolds holds, StartSequence start) {
         questions.answer(KNOWN, none -> Optional.of(updates.known()));
         questions.answer(NEWS, news -> {
             updates.hear(news);

@@ -1,5 +1,5 @@
 /**
- * One verdict for each application, from its instances, its recent past and the settings. {@link Verdicts} is the entry.
+ * One verdict for each application, from its instances, its recent past and the settings. {@link Outages} is the entry.
  */
 @NullMarked
 package io.rollcall.server.outages;

@@ -73,7 +73,9 @@ final class Mirror {
         copy = new Copy(
                 loop,
                 limits.heapBytes(),
-                () -> node.core().views().needs(remote.name(), node.verdicts().absent()),
+                () -> node.core()
+                        .views()
+                        .needs(remote.name(), node.outages().verdicts().absent()),
                 updates -> updates.forEach(this::show),
                 this::drop);
         unread = new UnreadPods(namespace, node.environment().wall(), limits.keep(), copy::age);

@@ -31,7 +31,7 @@ class ClusterHoldsTest {
     @AutoClose
     private final LocalNode node = LocalNode.with("limits.instances=20000")
             .feature(context -> {
-                context.holds().follow(calls::add, () -> true);
+                context.liveness().holds().follow(calls::add, () -> true);
                 return Feature.Part.of(List.of());
             })
             .start();

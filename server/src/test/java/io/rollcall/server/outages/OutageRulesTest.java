@@ -149,7 +149,7 @@ class OutageRulesTest {
                 CapturedLog audit = new CapturedLog("rollcall.audit")) {
             secured.register("ORDERS", "1");
             secured.cancel(secured.register("DEV/ORDERS", "2"));
-            assertThat(secured.node.verdicts().failovers()).hasSize(1);
+            assertThat(secured.node.outages().verdicts().failovers()).hasSize(1);
             secured.send(
                             "POST",
                             "/ns/dev/api/v1/applications/orders/retire",
@@ -158,7 +158,7 @@ class OutageRulesTest {
                             AccessList.basic("ops"))
                     .expect(200);
             secured.pass(Duration.ofSeconds(25));
-            assertThat(secured.node.verdicts().inTrouble()).isEmpty();
+            assertThat(secured.node.outages().verdicts().inTrouble()).isEmpty();
             Eventually.asserted(() -> assertThat(audit.linesWith("/applications/orders/retire"))
                     .singleElement()
                     .asString()

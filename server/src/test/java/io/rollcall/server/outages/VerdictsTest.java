@@ -43,7 +43,7 @@ class VerdictsTest {
     void the_search_for_trouble_judges_no_healthy_application() {
         IntStream.range(0, 1_000).forEach(i -> node.register("APP" + i, "a"));
         scene.run("1", DOWN);
-        Verdicts verdicts = node.node.verdicts();
+        Verdicts verdicts = node.node.outages().verdicts();
         assertThat(verdicts.inTrouble()).map(each -> each.application().text()).containsExactly("ORDERS");
 
         assertThat(Allocations.ofReadAfter(round -> {}, verdicts::inTrouble))
@@ -54,7 +54,7 @@ class VerdictsTest {
     void a_name_that_never_existed_creates_nothing() {
         scene.ask();
         assertThat(scene.verdict()).isEqualTo(Scene.NONE);
-        assertThat(node.node.verdicts().remembered()).isEmpty();
+        assertThat(node.node.outages().verdicts().remembered()).isEmpty();
         assertThat(scene.series()).isEmpty();
     }
 
@@ -121,7 +121,7 @@ class VerdictsTest {
         }
         scene.pass(13);
         assertThat(log.lines()).isEmpty();
-        assertThat(node.node.verdicts().remembered()).isEmpty();
+        assertThat(node.node.outages().verdicts().remembered()).isEmpty();
     }
 
     @Test

@@ -1,8 +1,6 @@
 package io.rollcall.server.maintenance.hosts;
 
-import io.rollcall.client.settings.Durations;
 import io.rollcall.client.wire.Namespace;
-import io.rollcall.server.api.http.HttpCallers;
 import io.rollcall.server.maintenance.rules.ClusterRules;
 import io.rollcall.server.maintenance.rules.MaintenanceParts;
 import io.rollcall.server.maintenance.rules.MaintenanceRule;
@@ -12,37 +10,18 @@ import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ProblemException;
-import io.rollcall.server.platform.http.route.ContextPath;
 import io.rollcall.server.platform.network.IpLiteral;
 import io.rollcall.server.registry.Caller;
 import io.rollcall.server.registry.selectors.RuleTarget;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.glassfish.grizzly.http.HttpRequestPacket;
 import org.jspecify.annotations.Nullable;
 
 /** Decides who may write which maintenance rule, and what speaks against one. */
 public record RulePolicy(MaintenanceParts node) {
-    private static final Duration LONGEST = Duration.ofDays(365);
-
-    /** Parses the parameters {@code reason} and {@code for}. */
-    public static Rulebook.Terms terms(@Nullable String reason, @Nullable String length) {
-        if (reason != null && reason.length() > MaintenanceRule.MAX_REASON) {
-            throw ProblemException.badRequest("a reason has at most " + MaintenanceRule.MAX_REASON + " characters");
-        }
-        try {
-            return new Rulebook.Terms(
-                    reason == null ? "" : reason.strip(),
-                    length == null ? null : Durations.parse(length, Duration.ofSeconds(1), LONGEST));
-        } catch (IllegalArgumentException wrong) {
-            throw ProblemException.badRequest("for is a time such as 2h, from 1s to " + LONGEST.toDays() + "d");
-        }
-    }
-
     /** Whether a caller may begin and end a rule. */
     public static boolean permits(Caller caller, RuleTarget target) {
         Identity identity = caller.identity();
@@ -124,16 +103,11 @@ public record RulePolicy(MaintenanceParts node) {
                 .toList();
     }
 
-    public static boolean showsAuthor(HttpRequestPacket request, RuleTarget target) {
-        return HttpCallers.operates(
-                request, target.isEverywhere() ? ContextPath.namespace(request) : new Namespace(target.namespace()));
-    }
-
     /** Says why present rules may not hold. Each text has a cause, a semicolon, and what to do. */
     public List<String> problems(List<MaintenanceRule> rules) {
         List<RuleTarget> targets = rules.stream().map(MaintenanceRule::target).toList();
         List<String> problems = new ArrayList<>();
-        if (node.drains().isUnsaved()) {
+        if (node.cluster().isUnsaved()) {
             problems.add("Node " + node.config().get(Keys.NAME)
                     + " cannot save the maintenance rules; see its log, and check data-dir");
         }

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * repetition may reach any node. All rounds run on one loop, so two requests at this node cannot both count on the same
  * survivor.
  */
-final class Coordinator implements Executor {
+public final class Coordinator implements Executor {
     static final Duration ROUND = Duration.ofSeconds(1);
     private static final Duration LONGEST_DELIVERY = Duration.ofSeconds(10);
 
@@ -50,7 +50,7 @@ final class Coordinator implements Executor {
         MaintenanceDocument document(Progress last);
     }
 
-    Coordinator(MaintenanceParts node) {
+    public Coordinator(MaintenanceParts node) {
         this.node = node;
         rules = node.rules();
         policy = new RulePolicy(node);
@@ -63,10 +63,30 @@ final class Coordinator implements Executor {
         loop.execute(task);
     }
 
-    CompletionStage<MaintenanceDocument> run(
+    public void answerPeers() {
+        survey.answerPeers();
+    }
+
+    /** Begins or continues a rule. The rounds stop when {@code hasHungUp} returns true. */
+    public CompletionStage<MaintenanceDocument> on(MaintenanceRequest request, BooleanSupplier hasHungUp) {
+        return run(() -> new OnOperation(this, request, false), request.timeout(), hasHungUp);
+    }
+
+    /** Answers what a repeated {@link #on} would, but writes nothing. */
+    public CompletionStage<MaintenanceDocument> progress(
+            MaintenanceRequest request, Duration timeout, BooleanSupplier hasHungUp) {
+        return run(() -> new OnOperation(this, request, true), timeout, hasHungUp);
+    }
+
+    /** Ends a rule when its instances are back. */
+    public CompletionStage<MaintenanceDocument> off(MaintenanceRequest request, BooleanSupplier hasHungUp) {
+        return run(() -> new OffOperation(this, request), request.timeout(), hasHungUp);
+    }
+
+    private CompletionStage<MaintenanceDocument> run(
             Supplier<Operation> operation, Duration timeout, BooleanSupplier hasHungUp) {
         long deadline = loop.nanos() + timeout.toNanos();
-        return node.drains().catchUp().thenComposeAsync(missing -> repeat(operation.get(), deadline, hasHungUp), this);
+        return node.cluster().catchUp().thenComposeAsync(missing -> repeat(operation.get(), deadline, hasHungUp), this);
     }
 
     private CompletionStage<MaintenanceDocument> repeat(Operation operation, long deadline, BooleanSupplier hasHungUp) {
@@ -114,7 +134,7 @@ final class Coordinator implements Executor {
 
     /** Saves the rows of some targets, and sends them once. Completes with the peers that may run without them. */
     CompletionStage<List<String>> spread(List<RuleTarget> targets) {
-        return node.drains().spread(rules.rowsFor(targets)).thenApply(spread -> {
+        return node.cluster().spread(rules.rowsFor(targets)).thenApply(spread -> {
             RulePolicy.requireSaved(spread);
             return spread.unconfirmed();
         });
@@ -145,7 +165,7 @@ final class Coordinator implements Executor {
     }
 
     /** The longest time for which a caller may use an old list, unless the request names another. */
-    Duration delay() {
+    public Duration delay() {
         Config config = node.config();
         Duration configured = config.get(Keys.MAINTENANCE_DELAY);
         return config.setting(Keys.MAINTENANCE_DELAY).source().equals("default")

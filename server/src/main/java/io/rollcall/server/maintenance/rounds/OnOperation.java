@@ -228,7 +228,7 @@ final class OnOperation implements Coordinator.Operation {
 
             countdown.delayStart = coordinator.loop.nanos();
         }
-        long sinceStall = coordinator.node.drains().stalls().nanosSinceLast(request.ignoredNodes());
+        long sinceStall = coordinator.node.cluster().stalls().nanosSinceLast(request.ignoredNodes());
         long waited = Math.min(coordinator.loop.nanos() - countdown.delayStart, sinceStall);
         Duration left = countdown.left(delay, waited);
         if (left.toNanos() > 0) {
@@ -266,8 +266,8 @@ final class OnOperation implements Coordinator.Operation {
     /** Also restarts the delay if it no longer counts for some node. */
     private List<String> awaitedNodes(
             List<String> unconfirmed, PeerAnswers<NodeSurvey.Said> answers, RuleTimers timers) {
-        ClusterRules drains = coordinator.node.drains();
-        Set<String> nodes = new TreeSet<>(drains.withoutDead(answers.missing()));
+        ClusterRules cluster = coordinator.node.cluster();
+        Set<String> nodes = new TreeSet<>(cluster.withoutDead(answers.missing()));
         nodes.addAll(unconfirmed);
         answers.byNode().forEach((node, said) -> {
             timers.note(node, said.activations());

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 public record MaintenanceParts(
         RegistryCore core,
         Rulebook rules,
-        ClusterRules drains,
+        ClusterRules cluster,
         Supplier<Peers> peerSource,
         DeliveryTracker deliveries,
         Config config,

@@ -19,14 +19,14 @@ public final class MetricsFeature implements Feature {
         return List.of(
                 new NodeMetrics(node),
                 new InstanceMetrics(core.entries(), node.reader()),
-                new VerdictMetrics(node.verdicts(), node.reader()),
+                new VerdictMetrics(node.outages().verdicts(), node.reader()),
                 new MaintenanceMetrics(node.maintenance().rules()),
                 new LeaseMetrics(core.replica()),
                 new ConflictMetrics(core.replica().counters()),
                 new WatchMetrics(core.watches(), node.standing()),
                 new RaftMetrics(core.entries()),
                 new HealthCheckMetrics(core.entries()),
-                new CrashMetrics(node.crashes()),
+                new CrashMetrics(node.liveness().crashes()),
                 new LimitMetrics(node),
                 node::metrics,
                 new ProcessMetrics());

@@ -96,11 +96,11 @@ public record ClusterResource(NodeContext node) {
                                 - node.registry().size()),
                 warnings(report, access),
                 node.unsavedFiles().all(),
-                node.crashes().coverage(),
+                node.liveness().crashes().coverage(),
                 unresolvedHosts(),
                 showsCallers ? report.configClients() : List.of(),
                 report.remotes(),
-                node.verdicts().failovers().stream()
+                node.outages().verdicts().failovers().stream()
                         .filter(each -> mayRead.test(new Namespace(each.namespace())))
                         .toList(),
                 risks.unknown(),

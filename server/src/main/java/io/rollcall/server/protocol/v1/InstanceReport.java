@@ -8,8 +8,8 @@ import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.api.ListedInstance;
 import io.rollcall.server.feature.NodeContext;
+import io.rollcall.server.maintenance.Maintenance;
 import io.rollcall.server.maintenance.documents.RuleDocuments;
-import io.rollcall.server.maintenance.rules.MaintenanceParts;
 import io.rollcall.server.maintenance.rules.MaintenanceRule;
 import io.rollcall.server.platform.memory.MappedList;
 import io.rollcall.server.registry.Registry;
@@ -27,7 +27,7 @@ public final class InstanceReport {
 
     private final Registry registry;
     private final Holds holds;
-    private final MaintenanceParts maintenance;
+    private final Maintenance maintenance;
 
     private final boolean showsAuthors;
 

@@ -118,7 +118,8 @@ public final class InstanceResponses {
         return "It still gets calls. They stop once it has been held for "
                 + Words.time(reason.waitBeforeSkip(stored))
                 + " while at least half of the instances with its version and virtual addresses renew."
-                + node.verdicts()
+                + node.outages()
+                        .verdicts()
                         .of(StoredName.of(stored.key()))
                         .map(verdict -> " Its application has " + verdict.reason() + ".")
                         .orElse("");

@@ -1,14 +1,15 @@
 package io.rollcall.server.protocol.v1;
 
-import io.rollcall.server.diagnosis.callers.CallersResource;
+import io.rollcall.server.diagnosis.callers.CallerSurvey;
 import io.rollcall.server.feature.Feature;
 import io.rollcall.server.feature.NodeContext;
-import io.rollcall.server.maintenance.rounds.MaintenanceResource;
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.http.workers.WorkerPool;
+import io.rollcall.server.protocol.v1.operators.CallersResource;
 import io.rollcall.server.protocol.v1.operators.EvictionResource;
 import io.rollcall.server.protocol.v1.operators.HostsResource;
+import io.rollcall.server.protocol.v1.operators.MaintenanceResource;
 import io.rollcall.server.protocol.v1.operators.OutageResource;
 import io.rollcall.server.protocol.v1.operators.RetirementResource;
 import io.rollcall.server.protocol.v1.operators.SelectionResource;
@@ -32,10 +33,6 @@ public final class NativeApiFeature implements Feature {
         String name = node.config().get(Keys.NAME);
         HistoryResource history = new HistoryResource(registry, name);
         PeerHistoryResource peerHistory = new PeerHistoryResource(node, history);
-        CallersResource callers = new CallersResource(node);
-        EvictionResource eviction = new EvictionResource(node);
-        RetirementResource retirement = new RetirementResource(node);
-        MaintenanceResource maintenance = new MaintenanceResource(node);
         List<?> routes = List.of(
                 new NativeInstanceResource(registry, new InstanceResponses(node), wall, node.deliveries(), node),
                 history,
@@ -49,16 +46,16 @@ public final class NativeApiFeature implements Feature {
                         node.receipts(),
                         node.http().workers().executor(WorkerPool.LONG_POLLS)),
                 new OverviewResource(node, reader, history),
-                callers,
+                new CallersResource(node),
                 new ValuesResource(registry, reader),
                 new ProtectionResource(registry),
-                eviction,
-                retirement,
+                new EvictionResource(node),
+                new RetirementResource(node),
                 new SelectionResource(node),
                 new HostsResource(node),
-                maintenance,
-                new VerdictsResource(node.verdicts(), reader),
-                new VerdictsResource.OfApplication(node.verdicts()),
+                new MaintenanceResource(node),
+                new VerdictsResource(node.outages().verdicts(), reader),
+                new VerdictsResource.OfApplication(node.outages().verdicts()),
                 new RaftResource(node.core().entries()),
                 new BackupResource(
                         registry, node.core().entries(), reader.pins().all(), wall, node),
@@ -77,10 +74,7 @@ public final class NativeApiFeature implements Feature {
 
             @Override
             public void start() {
-                callers.answerPeers();
-                eviction.answerPeers();
-                retirement.answerPeers();
-                maintenance.answerPeers();
+                new CallerSurvey(node).answerPeers();
                 node.peers().questions().answer(PeerHistoryResource.QUESTION, peerHistory::answer);
             }
         };

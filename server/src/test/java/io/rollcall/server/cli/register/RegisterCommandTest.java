@@ -60,8 +60,8 @@ class RegisterCommandTest {
                         node.stored(new InstanceKey("SHOP", "s 1")).encoded().instance();
                 assertThat(shown.metadata()).containsEntry("zone", "a=b");
                 assertThat(shown.hostName()).isEqualTo("localhost");
-                boolean isTracked =
-                        !Objects.equals(node.node.crashes().coverage().get("untracked"), 1);
+                boolean isTracked = !Objects.equals(
+                        node.node.liveness().crashes().coverage().get("untracked"), 1);
                 assertThat(isTracked && node.renewals() == 0)
                         .as("tracked before a renewal")
                         .isFalse();

@@ -64,7 +64,7 @@ class LastingSkipsTest {
     }
 
     private void findAt(String home, Map<InstanceKey, HoldReason> held) {
-        node(home).local().node.holds().found(new PortFindings(held, Set.of()));
+        node(home).local().node.liveness().holds().found(new PortFindings(held, Set.of()));
     }
 
     private void startAloneWithNewDisk(String name) {
@@ -290,7 +290,7 @@ class LastingSkipsTest {
 
     @Test
     void peers_skip_what_a_home_has_found_until_it_withdraws_the_finding() {
-        ClusterHolds home = node("a").local().node.holds();
+        ClusterHolds home = node("a").local().node.liveness().holds();
 
         home.found(new PortFindings(
                 Map.of(Fleet.key(dead.get(0)), HoldReason.CRASHED, Fleet.key(dead.get(1)), HoldReason.UNREACHABLE),

@@ -55,7 +55,7 @@ class ClosedConnectionsTest {
     private static void assertCrashed(LocalNode at, int instances) {
         Eventually.until(connectionAt(at)::isClosedByClient);
         at.pass(Duration.ofSeconds(2));
-        assertThat(at.node.crashes().findings().held().values())
+        assertThat(at.node.liveness().crashes().findings().held().values())
                 .hasSize(instances)
                 .containsOnly(HoldReason.CRASHED);
     }

@@ -45,7 +45,7 @@ class CrashDetectorTest {
     }
 
     private Map<InstanceKey, HoldReason> held() {
-        return node.node.crashes().findings().held();
+        return node.node.liveness().crashes().findings().held();
     }
 
     private void passWithoutHold(int seconds) {
@@ -65,13 +65,13 @@ class CrashDetectorTest {
     @Test
     void a_count_of_two_thousand_instances_is_reused_for_two_seconds() {
         IntStream.range(0, 2_000).forEach(i -> node.register("MANY", "m" + i));
-        Map<String, Integer> first = node.node.crashes().coverage();
+        Map<String, Integer> first = node.node.liveness().crashes().coverage();
         node.register("MANY", "late");
 
         fleet.pass(1);
-        assertThat(node.node.crashes().coverage()).isEqualTo(first);
+        assertThat(node.node.liveness().crashes().coverage()).isEqualTo(first);
         fleet.pass(1);
-        assertThat(node.node.crashes().coverage().values().stream()
+        assertThat(node.node.liveness().crashes().coverage().values().stream()
                         .mapToInt(count -> count)
                         .sum())
                 .isEqualTo(2_003);
@@ -343,7 +343,7 @@ class CrashDetectorTest {
         fleet.start(node, "SHOP", "10.0.0.2");
         fleet.pass(3);
 
-        assertThat(node.node.crashes().coverage()).containsEntry("untracked", 3);
+        assertThat(node.node.liveness().crashes().coverage()).containsEntry("untracked", 3);
         assertThat(held()).containsOnlyKeys(shop.key);
     }
 

@@ -46,7 +46,7 @@ class CrashesInClusterTest {
     }
 
     private PortFindings findings() {
-        return cluster.node("a").node.crashes().findings();
+        return cluster.node("a").node.liveness().crashes().findings();
     }
 
     @ParameterizedTest(name = "keeps its connection: {0}")
@@ -92,6 +92,7 @@ class CrashesInClusterTest {
             fleet.pass(6);
             assertThat(cluster.nodes())
                     .extracting(node -> node.node
+                            .outages()
                             .verdicts()
                             .of(StoredName.of(shop.key))
                             .orElseThrow()

@@ -84,7 +84,7 @@ final class Workload {
 
         @Nullable
         HoldReason hold() {
-            return node.node.crashes().findings().held().get(key);
+            return node.node.liveness().crashes().findings().held().get(key);
         }
     }
 

@@ -9,24 +9,21 @@ import io.rollcall.server.maintenance.documents.MaintenanceDocument;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualTime;
 import io.rollcall.server.platform.http.reply.ProblemException;
+import io.rollcall.server.protocol.v1.operators.MaintenanceQuery;
 import io.rollcall.server.registry.Caller;
 import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Registers instances, and runs requests without HTTP, so that only the node's own waits move the clock. */
 final class Deployments {
     private final VirtualTime time;
-    private final Map<LocalNode, Coordinator> coordinators = new HashMap<>();
 
     Deployments(VirtualTime time) {
         this.time = time;
@@ -58,13 +55,9 @@ final class Deployments {
                 .skip(1)
                 .map(word -> word.split("=", 2))
                 .forEach(pair -> query.add(pair[0], pair.length == 1 ? "true" : pair[1]));
-        var request = MaintenanceRequest.parse(query, List.copyOf(query.keySet()), Namespace.PUBLIC, Caller.NODE);
-        Coordinator coordinator = coordinators.computeIfAbsent(at, first -> new Coordinator(at.node.maintenance()));
-        Supplier<Coordinator.Operation> operation = () -> line.startsWith("on ")
-                ? new OnOperation(coordinator, request, false)
-                : new OffOperation(coordinator, request);
-        return coordinator
-                .run(operation, request.timeout(), hasHungUp)
+        var request = MaintenanceQuery.parse(query, List.copyOf(query.keySet()), Namespace.PUBLIC, Caller.NODE);
+        Coordinator coordinator = at.node.maintenance().coordinator();
+        return (line.startsWith("on ") ? coordinator.on(request, hasHungUp) : coordinator.off(request, hasHungUp))
                 .thenApply(Deployments::describe)
                 .exceptionally(failure -> {
                     if (failure.getCause() instanceof ProblemException refusal) {

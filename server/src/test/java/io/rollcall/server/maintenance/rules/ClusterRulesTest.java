@@ -72,7 +72,7 @@ class ClusterRulesTest {
         long now = cluster.time.millis();
         var spread = at.node
                 .maintenance()
-                .drains()
+                .cluster()
                 .spread(
                         drains
                                 ? assertDoesNotThrow(() ->

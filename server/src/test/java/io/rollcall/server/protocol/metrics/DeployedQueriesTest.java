@@ -110,7 +110,7 @@ class DeployedQueriesTest {
                 MetricPage.of(List.of(
                                 new EurekaMetrics(EurekaReport.NONE),
                                 page -> Issuers.metrics(node.issuers(), page),
-                                new VerdictMetrics(node.verdicts(), node.reader())))
+                                new VerdictMetrics(node.outages().verdicts(), node.reader())))
                         .metrics()
                         .forEach(metric -> scraped.put(metric.name(), Set.copyOf(metric.labels())));
                 assertThat(queries)

@@ -16,7 +16,7 @@ record AllNamespaces(NodeContext node) {
 
     /** Returns the sorted names of the chosen namespaces that have an application in trouble. */
     List<String> troubled(Predicate<Namespace> isChosen) {
-        return node.verdicts().inTrouble().stream()
+        return node.outages().verdicts().inTrouble().stream()
                 .map(verdict -> verdict.application().namespace())
                 .filter(isChosen)
                 .map(Namespace::name)

@@ -56,7 +56,7 @@ record UnlistedSearch(NodeContext node, Namespace namespace, String host) {
         if (!list.isDerived()) {
             return Stream.empty();
         }
-        return node.verdicts().in(namespace).stream().flatMap(verdict -> Stream.ofNullable(
+        return node.outages().verdicts().in(namespace).stream().flatMap(verdict -> Stream.ofNullable(
                         list.origin(verdict.application().shown()))
                 .filter(origin -> !origin.equals(namespace))
                 .flatMap(origin -> ownInstances(verdict, origin)));

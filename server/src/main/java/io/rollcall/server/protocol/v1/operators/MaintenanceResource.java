@@ -1,20 +1,16 @@
-package io.rollcall.server.maintenance.rounds;
+package io.rollcall.server.protocol.v1.operators;
 
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.Namespace;
-import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.api.Documents;
-import io.rollcall.server.api.MaintenanceRuleDocument;
 import io.rollcall.server.api.http.HttpCallers;
 import io.rollcall.server.api.http.Refusals;
 import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.maintenance.documents.MaintenanceDocument;
 import io.rollcall.server.maintenance.documents.MaintenanceDocument.State;
-import io.rollcall.server.maintenance.documents.RuleDocuments;
-import io.rollcall.server.maintenance.hosts.Inventory;
 import io.rollcall.server.maintenance.hosts.RulePolicy;
-import io.rollcall.server.maintenance.rules.Baseline;
-import io.rollcall.server.maintenance.rules.MaintenanceRule;
+import io.rollcall.server.maintenance.rounds.Coordinator;
+import io.rollcall.server.maintenance.rounds.MaintenanceRequest;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.access.AuditedChange;
 import io.rollcall.server.platform.access.Identity;
@@ -38,76 +34,31 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
+import java.util.function.Function;
+import org.glassfish.grizzly.http.HttpRequestPacket;
 import org.glassfish.grizzly.http.server.Request;
 import org.glassfish.grizzly.nio.NIOConnection;
 import org.jspecify.annotations.Nullable;
 
 /** Begins, ends and lists maintenance rules. An unfinished wait gets 429, which {@code curl --retry} repeats. */
 @Path("api/v1/maintenance")
-public final class MaintenanceResource {
-    private final NodeContext node;
-    private final Coordinator coordinator;
-
-    public MaintenanceResource(NodeContext node) {
-        this.node = node;
-        coordinator = new Coordinator(node.maintenance());
-    }
-
-    public void answerPeers() {
-        coordinator.survey.answerPeers();
-    }
-
+public record MaintenanceResource(NodeContext node) {
     @GET
     @RoutePolicy(role = Role.READ, scope = Scope.ANY, pool = WorkerPool.READS, needsSync = true)
     public Response list(@Context Request http, @Context Namespace namespace) {
-        RulePolicy policy = coordinator.policy;
-        Identity sender = Admission.identity(http.getRequest());
-        Predicate<Namespace> mayRead = other -> sender == null || sender.mayRead(other);
-        List<MaintenanceRule> rules = policy.visibleTo(sender);
-        Map<RuleTarget, Integer> matches = rules.isEmpty() ? Map.of() : countMatches(mayRead);
-        List<MaintenanceRuleDocument.Entry> entries = rules.stream()
-                .map(rule -> new MaintenanceRuleDocument.Entry(
-                        RuleDocuments.of(rule, RulePolicy.showsAuthor(http.getRequest(), rule.target())),
-                        matches.getOrDefault(rule.target(), 0),
-                        expected(rule, mayRead)))
-                .toList();
-        RuleTarget anyHost = new RuleTarget("any", namespace.name());
-        return Documents.response(new MaintenanceRuleDocument.Listing(
-                entries,
-                policy.problems(rules),
-                coordinator.delay().toSeconds(),
-                policy.refusal(namespace, policy.scope(anyHost, anyHost::equals))
-                        .orElse(null)));
+        HttpRequestPacket request = http.getRequest();
+        return Documents.response(node.maintenance()
+                .list(namespace, Admission.identity(request), target -> showsAuthor(request, target)));
     }
 
-    private Map<RuleTarget, Integer> countMatches(Predicate<Namespace> mayRead) {
-        return node.reader().own().namespaces().keySet().stream()
-                .filter(mayRead)
-                .flatMap(new Inventory(node.reader())::instances)
-                .filter(LiveInstance::isInMaintenance)
-                .flatMap(shown -> node.maintenance().rulesCovering(shown).stream())
-                .collect(Collectors.toMap(MaintenanceRule::target, rule -> 1, Integer::sum));
-    }
-
-    private Map<String, Integer> expected(MaintenanceRule rule, Predicate<Namespace> mayRead) {
-        Map<String, Integer> expected = new TreeMap<>();
-        coordinator.rules.baseline(rule).orElse(Baseline.EMPTY).byApplication().forEach((app, counts) -> {
-            int awaited = counts.awaitedBy(rule.target());
-            if (awaited > 0 && mayRead.test(app.namespace())) {
-                expected.put((app.namespace().isPublic() ? "" : app.namespace() + "/") + app.shown(), awaited);
-            }
-        });
-        return expected;
+    private static boolean showsAuthor(HttpRequestPacket request, RuleTarget target) {
+        return HttpCallers.operates(
+                request, target.isEverywhere() ? ContextPath.namespace(request) : new Namespace(target.namespace()));
     }
 
     /** Answers what a repeated POST would, but writes nothing, and waits only on request. */
@@ -117,7 +68,7 @@ public final class MaintenanceResource {
     public CompletionStage<Response> progress(@Context Request http, @Context UriInfo uri) {
         MaintenanceRequest request = parse(http, uri, "delay", "take-last");
         Duration timeout = uri.getQueryParameters().containsKey("wait") ? request.timeout() : Duration.ZERO;
-        return run(http, () -> new OnOperation(coordinator, request, true), timeout);
+        return run(http, hasHungUp -> coordinator().progress(request, timeout, hasHungUp));
     }
 
     @POST
@@ -127,7 +78,7 @@ public final class MaintenanceResource {
         MaintenanceRequest request =
                 parse(http, uri, "dry-run", "delay", "take-last", "reason", "for", "expect", "resume");
         admit(request, body);
-        return run(http, () -> new OnOperation(coordinator, request, false), request.timeout());
+        return run(http, hasHungUp -> coordinator().on(request, hasHungUp));
     }
 
     @POST
@@ -136,14 +87,18 @@ public final class MaintenanceResource {
     public CompletionStage<Response> off(@Context Request http, @Context UriInfo uri, byte[] body) {
         MaintenanceRequest request = parse(http, uri, "dry-run", "no-restart", "stable", "force", "weight");
         admit(request, body);
-        return run(http, () -> new OffOperation(coordinator, request), request.timeout());
+        return run(http, hasHungUp -> coordinator().off(request, hasHungUp));
+    }
+
+    private Coordinator coordinator() {
+        return node.maintenance().coordinator();
     }
 
     private MaintenanceRequest parse(Request http, UriInfo uri, String... options) {
         Caller client = HttpCallers.client(http.getRequest());
         // Grizzly may reuse the request while a round still runs.
         String line = client.request().get();
-        MaintenanceRequest request = MaintenanceRequest.parse(
+        MaintenanceRequest request = MaintenanceQuery.parse(
                 uri.getQueryParameters(),
                 List.of(options),
                 ContextPath.namespace(http.getRequest()),
@@ -189,7 +144,8 @@ public final class MaintenanceResource {
     }
 
     /** An interrupted command must not end or change its rule later, so the rounds stop when the client hangs up. */
-    private CompletionStage<Response> run(Request http, Supplier<Coordinator.Operation> operation, Duration timeout) {
+    private CompletionStage<Response> run(
+            Request http, Function<BooleanSupplier, CompletionStage<MaintenanceDocument>> operation) {
         NIOConnection connection = (NIOConnection) http.getRequest().getConnection();
         AtomicBoolean hasHungUp = new AtomicBoolean();
         AuditedChange audit = Admission.audited(http.getRequest());
@@ -197,8 +153,8 @@ public final class MaintenanceResource {
             hasHungUp.set(HangUps.hasHungUp(connection));
             return hasHungUp.get();
         };
-        return coordinator
-                .run(operation, timeout, probe)
+        return operation
+                .apply(probe)
                 .thenApplyAsync(
                         document -> respond(document, audit, hasHungUp.get()),
                         node.http().workers().executor(WorkerPool.RESPONSES));

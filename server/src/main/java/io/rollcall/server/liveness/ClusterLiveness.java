@@ -1,0 +1,83 @@
+package io.rollcall.server.liveness;
+
+import io.rollcall.server.cluster.OwnStanding;
+import io.rollcall.server.cluster.Peers;
+import io.rollcall.server.liveness.crashes.ClientRequests;
+import io.rollcall.server.liveness.crashes.CrashDetector;
+import io.rollcall.server.liveness.crashes.PortFile;
+import io.rollcall.server.platform.Environment;
+import io.rollcall.server.platform.Pauses;
+import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.files.UnsavedFiles;
+import io.rollcall.server.registry.RegistryCore;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/** Wires the probes of this node to the holds of the cluster. Thread-safe. */
+public final class ClusterLiveness implements AutoCloseable {
+    private final Config config;
+    private final Environment environment;
+    private final UnsavedFiles unsaved;
+    private final ClusterHolds holds;
+    private final CrashDetector crashes;
+    private final Eviction eviction;
+
+    /**
+     * Follows the registry from now on. Create it before any instance is loaded.
+     *
+     * @param file empty on a node that keeps no last list
+     */
+    public ClusterLiveness(
+            RegistryCore core,
+            Config config,
+            Environment environment,
+            Supplier<Peers> peers,
+            OwnStanding standing,
+            Pauses pauses,
+            Optional<HoldFile> file,
+            UnsavedFiles unsaved) {
+        this.config = config;
+        this.environment = environment;
+        this.unsaved = unsaved;
+        ClientRequests requests = new ClientRequests(core.replica(), core.budget(), environment::nanos);
+        core.replica().onInstanceEvent(requests);
+        core.registry().onRequest(requests);
+        holds = new ClusterHolds(core, config, environment, peers, standing::isCutOff, file);
+        crashes = new CrashDetector(
+                config, environment, core.replica(), requests, core.registry().history(), core.reader()::holds, pauses);
+        eviction = new Eviction(core, holds, standing, peers);
+    }
+
+    /** Call this before the node listens, because a starting peer asks only once. */
+    public void answerPeers() {
+        holds.answerPeers();
+        eviction.answerPeers();
+    }
+
+    /** Call this after the last list is loaded, and before the node listens. */
+    public void startProbes(BooleanSupplier isSynchronized) {
+        PortFile ports = config.get(Keys.REMEMBER)
+                ? new PortFile(config.nodeFile("ports"), environment.loop("port-file"), unsaved)
+                : null;
+        crashes.start(ports, isSynchronized, holds::found);
+    }
+
+    public ClusterHolds holds() {
+        return holds;
+    }
+
+    public CrashDetector crashes() {
+        return crashes;
+    }
+
+    public Eviction eviction() {
+        return eviction;
+    }
+
+    @Override
+    public void close() {
+        crashes.close();
+    }
+}
