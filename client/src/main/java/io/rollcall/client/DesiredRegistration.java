@@ -23,6 +23,8 @@ final class DesiredRegistration {
 
     private final CompletableFuture<Void> registered = new CompletableFuture<>();
 
+    private final long firstVersion;
+
     /** Its lastDirtyTimestamp grows with each change. */
     private Instance desired;
     /** Number of calls of {@link #update}. */
@@ -48,6 +50,12 @@ final class DesiredRegistration {
         this.clock = clock;
         this.desired = instance;
         desired = withNewVersion(desired, 0);
+        firstVersion = desired.lastDirtyTimestamp();
+    }
+
+    /** The first lastDirtyTimestamp, which identifies this process. */
+    long firstVersion() {
+        return firstVersion;
     }
 
     Instance instance() {

@@ -209,7 +209,7 @@ final class Registrar {
         long sentAt = loop.nanos();
         busy = true;
         mayHaveLease = true;
-        failover.send(new RegistryRequest.Register(attempt.instance()), Replies::refusesContent, reply -> {
+        failover.send(new RegistryRequest.Register(attempt.instance(), registration.firstVersion()), Replies::refusesContent, reply -> {
             busy = false;
             if (reply instanceof RegistryReply.Accepted) {
                 events.registrations.increment();

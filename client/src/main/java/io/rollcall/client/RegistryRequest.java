@@ -7,8 +7,16 @@ import java.time.Duration;
 
 /** A request to a server. All requests are idempotent: the client may send them twice. */
 public sealed interface RegistryRequest {
-    /** Registers an instance and starts its lease. */
-    record Register(Instance instance) implements RegistryRequest {}
+    /**
+     * Registers an instance and starts its lease.
+     *
+     * @param process the client's first lastDirtyTimestamp, by which nodes recognize its process; 0 if unknown
+     */
+    record Register(Instance instance, long process) implements RegistryRequest {
+        public Register(Instance instance) {
+            this(instance, 0);
+        }
+    }
 
     /** Renews a lease of the version with this lastDirtyTimestamp, in milliseconds since the epoch. */
     record Renew(InstanceKey key, InstanceStatus status, long lastDirtyTimestamp) implements RegistryRequest {}

@@ -170,6 +170,20 @@ class RegistrationTest {
     }
 
     @Test
+    void each_registration_names_the_same_process() {
+        rig.servers.takeRequests();
+        rig.ended(rig.client.changeStatusAsync(InstanceStatus.OUT_OF_SERVICE));
+
+        List<RegistryRequest.Register> sent = rig.servers.takeRequests().stream()
+                .map(RegistryRequest.Register.class::cast)
+                .toList();
+        assertThat(sent).hasSize(2).allSatisfy(each -> assertThat(each.process())
+                .isPositive()
+                .isEqualTo(sent.get(0).process())
+                .isLessThan(each.instance().lastDirtyTimestamp()));
+    }
+
+    @Test
     void a_change_does_not_complete_with_the_intermediate_status_down() {
         rig.servers.answer(
                 "a",

@@ -141,12 +141,18 @@ public final class EurekaJson {
 
     /** Returns the body of a registration. */
     public static byte[] registration(Instance instance) {
+        return registration(instance, 0);
+    }
+
+    /** Returns the body of a registration that names the start of its process, as Netflix's client does. 0 names none. */
+    public static byte[] registration(Instance instance, long process) {
         return Json.write(json -> {
             json.writeStartObject();
             json.writeObjectFieldStart("instance");
             InstanceWriter.statement(json, instance);
             InstanceWriter.statusAndLease(json, instance, InstanceStatus.UNKNOWN);
             json.writeEndObject();
+            InstanceWriter.optional(json, "lastUpdatedTimestamp", process == 0 ? null : Long.toString(process));
             json.writeEndObject();
             json.writeEndObject();
         });

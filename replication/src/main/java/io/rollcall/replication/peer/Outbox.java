@@ -191,7 +191,7 @@ public final class Outbox {
 
     private OutboxItem.Write onTheWire(Write write) {
         return write.sameContent() && write.record() instanceof InstanceRecord record && !inFull.contains(record.key())
-                ? new OutboxItem.Write.ByHash(record.key(), record.version(), record.dot())
+                ? new OutboxItem.Write.ByHash(record.key(), record.version(), record.dot(), record.process())
                 : new OutboxItem.Write.Whole(write.record());
     }
 

@@ -11,9 +11,11 @@ import org.jspecify.annotations.Nullable;
  * @param encoded what the instance reports about itself; null for a tombstone
  * @param reason why the instance is gone; null if it is live
  * @param dot the write that created this record
+ * @param process the start of the process that has registered, in milliseconds by its own clock; 0 if unknown. Compare
+ *     it only by {@link ProcessMatch}. It is no part of versions and digests, because release 8 drops it
  */
 public record InstanceRecord(
-        InstanceKey key, Version version, @Nullable EncodedInstance encoded, @Nullable TombstoneReason reason, Dot dot)
+        InstanceKey key, Version version, @Nullable EncodedInstance encoded, @Nullable TombstoneReason reason, Dot dot, long process)
         implements RegistryRecord {
 
     public InstanceRecord {
@@ -25,6 +27,12 @@ public record InstanceRecord(
         if (version.cancelled() != (reason == TombstoneReason.CANCEL)) {
             throw new IllegalArgumentException(key + ": cancelled, and the reason is " + reason);
         }
+    }
+
+    /** Creates the record of an unknown process. */
+    public InstanceRecord(
+            InstanceKey key, Version version, @Nullable EncodedInstance encoded, @Nullable TombstoneReason reason, Dot dot) {
+        this(key, version, encoded, reason, dot, ProcessMatch.NO_PROCESS);
     }
 
     @Override

@@ -91,6 +91,12 @@ public final class RecordTable {
         return record;
     }
 
+    /** The process of an instance or of its tombstone; 0 if it is unknown. */
+    public long process(InstanceKey key) {
+        InstanceRecord record = instance(key);
+        return record == null ? ProcessMatch.NO_PROCESS : record.process();
+    }
+
     public boolean isHome(InstanceRecord record) {
         return record.version().home().equals(self);
     }

@@ -63,7 +63,7 @@ public sealed interface OutboxItem {
             in.open("write");
             long form = in.number("form of a write");
             Write write = form == RecordLayout.BY_HASH
-                    ? new ByHash(in.key(), in.version(), in.dot())
+                    ? new ByHash(in.key(), in.version(), in.dot(), RecordLayout.readProcess(in))
                     : new Whole(RecordLayout.read(form, in));
             in.end("write");
             return write;
@@ -85,10 +85,11 @@ public sealed interface OutboxItem {
          * A live instance whose content the receiver should already have. The version contains the hash of that
          * content. A take-over of a dead node's instances therefore does not send their contents again.
          */
-        record ByHash(InstanceKey key, Version version, Dot dot) implements Write {
+        record ByHash(InstanceKey key, Version version, Dot dot, long process) implements Write {
             @Override
             public void write(MessageWriter out) throws IOException {
-                out.open(RecordLayout.BY_HASH).instance(key, version, dot).end();
+                out.open(RecordLayout.BY_HASH).instance(key, version, dot);
+RecordLayout.writeProcess(process, out).end();
             }
         }
     }

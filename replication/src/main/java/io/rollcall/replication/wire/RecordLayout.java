@@ -1,5 +1,6 @@
 package io.rollcall.replication.wire;
 
+import io.rollcall.replication.record.ProcessMatch;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.LeaseTerms;
@@ -40,8 +41,16 @@ final class RecordLayout {
                         .number("renewalSeconds", encoded.lease().renewalSeconds())
                         .number("durationSeconds", encoded.lease().durationSeconds());
             }
-            out.end();
+            writeProcess(instance.process(), out).end();
         }
+    }
+
+    static MessageWriter writeProcess(long process, MessageWriter out) throws IOException {
+        return out.since(9, added -> added.number("process", process));
+    }
+
+    static long readProcess(MessageReader in) throws IOException {
+        return in.added(added -> added.natural("process"), ProcessMatch.NO_PROCESS);
     }
 
     static RegistryRecord read(MessageReader in) throws IOException {
@@ -64,13 +73,14 @@ final class RecordLayout {
         Dot dot = in.dot();
         if (form == TOMBSTONE) {
             TombstoneReason reason = TombstoneReason.valueOf(in.name("reason"));
-            return new InstanceRecord(key, version, null, reason, dot);
+            return new InstanceRecord(key, version, null, reason, dot, readProcess(in));
         }
         byte[] members = in.bytes("statement", WireLimits.MESSAGE_BYTES);
         InstanceStatus status = in.status();
         LeaseTerms lease = new LeaseTerms(in.positive("seconds between renewals"), in.positive("seconds of a lease"));
+        long process = readProcess(in);
         try {
-            return new InstanceRecord(key, version, statement(key, version, members, status, lease), null, dot);
+            return new InstanceRecord(key, version, statement(key, version, members, status, lease), null, dot, process);
         } catch (IllegalArgumentException invalid) {
             throw new UnreadableStatementException(key, dot.writer(), String.valueOf(invalid.getMessage()));
         }

@@ -118,10 +118,10 @@ public final class MessageGenerator {
         InstanceKey key = key();
         if (random.nextInt(3) == 0) {
             TombstoneReason reason = any(List.of(TombstoneReason.values()));
-            return new InstanceRecord(key, version(reason, number()), null, reason, dot());
+            return new InstanceRecord(key, version(reason, number()), null, reason, dot(), natural());
         }
         EncodedInstance encoded = statement(key);
-        return new InstanceRecord(key, version(null, encoded.contentHash()), encoded, null, dot());
+        return new InstanceRecord(key, version(null, encoded.contentHash()), encoded, null, dot(), natural());
     }
 
     private @Nullable InstanceStatus statusOrNone() {
@@ -159,7 +159,7 @@ public final class MessageGenerator {
     private OutboxItem.Write write() {
         return random.nextBoolean()
                 ? new OutboxItem.Write.Whole(record())
-                : new OutboxItem.Write.ByHash(key(), version(), dot());
+                : new OutboxItem.Write.ByHash(key(), version(), dot(), natural());
     }
 
     private OutboxItem item() {

@@ -72,7 +72,7 @@ class PeerCodecTest {
                     generator.random().nextLong(),
                     home);
             InstanceKey key = new InstanceKey("ORDERS", "host-" + i + ".example.internal:orders:8080");
-            writes.add(new OutboxItem.Write.ByHash(key, version, new Dot(home, 1_000_000 + i)));
+            writes.add(new OutboxItem.Write.ByHash(key, version, new Dot(home, 1_000_000 + i), 1_800_000_000_000L + i));
         }
         PeerRequest takeover = new PeerRequest.Batch(List.of(new OutboxItem.Push(1_000_000, 1_001_000, writes)));
         assertThat(PeerCodec.encode(home, takeover)).hasSizeLessThan(120 * writes.size());

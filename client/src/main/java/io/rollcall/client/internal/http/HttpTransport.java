@@ -220,7 +220,7 @@ public final class HttpTransport implements RegistryTransport {
             Instance instance = register.instance();
             return OutgoingRequest.of("POST", base + "apps/" + encode(instance.app()))
                     .with(headers.containsKey(MANUAL_HEADER) ? Map.of(MANUAL_HEADER, "true") : Map.of())
-                    .withBody("application/json", EurekaJson.registration(instance));
+                    .withBody("application/json", EurekaJson.registration(instance, register.process()));
         }
         if (request instanceof RegistryRequest.Renew renew) {
             String version = "?status=" + renew.status() + "&lastDirtyTimestamp=" + renew.lastDirtyTimestamp();

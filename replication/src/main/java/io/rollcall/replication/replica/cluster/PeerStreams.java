@@ -126,7 +126,7 @@ public record PeerStreams(
                     // An earlier write of the same batch has removed the content.
                     return false;
                 }
-                mergeNew(new InstanceRecord(named.key(), named.version(), content, null, named.dot()));
+                mergeNew(new InstanceRecord(named.key(), named.version(), content, null, named.dot(), named.process()));
             }
         }
         cluster.merged(writer, push.toSeq());

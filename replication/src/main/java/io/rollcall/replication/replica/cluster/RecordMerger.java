@@ -1,5 +1,6 @@
 package io.rollcall.replication.replica.cluster;
 
+import io.rollcall.replication.record.ProcessMatch;
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.EncodedInstance;
@@ -69,7 +70,7 @@ public record RecordMerger(
             publisher.stored(arriving);
             publisher.overrideChanged(key);
         } else if (!instance.isLive()) {
-            removed(instance, before);
+            removed(instance, before, former == null ? ProcessMatch.NO_PROCESS : former.process());
         } else if (before == null
                 && state.table().isHome(instance)
                 && !dot.writer().equals(state.table().self())) {
@@ -137,9 +138,9 @@ public record RecordMerger(
         return hasMissed;
     }
 
-    private void removed(InstanceRecord tombstone, @Nullable LiveInstance before) {
+    private void removed(InstanceRecord tombstone, @Nullable LiveInstance before, long process) {
         if (before != null && tombstone.isRefutable() && !state.leases().expire(before.lease(), state.now())) {
-            refute(tombstone.version(), before);
+            refute(tombstone.version(), before, process);
         } else {
             publisher.stored(tombstone);
             publisher.remove(tombstone.key(), Cause.of(Objects.requireNonNull(tombstone.reason())));
@@ -147,12 +148,12 @@ public record RecordMerger(
     }
 
     /** Answers the removal of an instance that renewed here within its lease by a live record of the next epoch. */
-    private void refute(Version removed, LiveInstance instance) {
+    private void refute(Version removed, LiveInstance instance, long process) {
         state.count(ReplicationCounter.REFUTED, instance.key());
         log.info("{} was removed by another node but still renews here, so it stays", instance.key());
         EncodedInstance encoded = instance.encoded();
         Version version = removed.movedTo(state.table().self()).alive(encoded.contentHash());
-        writer.writeLive(instance.key(), version, encoded, instance.lease(), ActionType.MODIFIED);
+        writer.writeLive(instance.key(), version, encoded, process, instance.lease(), ActionType.MODIFIED);
     }
 
     /** Removes a live record that a peer covers but does not have, because it was deleted there. */
@@ -161,7 +162,7 @@ public record RecordMerger(
         LiveInstance before = state.live().get(key);
         if (stored instanceof InstanceRecord instance) {
             if (before != null && isRenewedSinceRemoval(before.lease())) {
-                refute(instance.version(), before);
+                refute(instance.version(), before, instance.process());
                 return;
             }
             state.table().remove(stored);

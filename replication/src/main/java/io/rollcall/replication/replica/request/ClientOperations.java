@@ -1,5 +1,6 @@
 package io.rollcall.replication.replica.request;
 
+import io.rollcall.replication.record.ProcessMatch;
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
@@ -85,17 +86,19 @@ public record ClientOperations(
         } else {
             admit(key, arriving, stored, origin, admission);
             boolean isRemembered = before != null && before.isRemembered();
+            long process = process(incoming, origin, stored);
+            ProcessMatch match = ProcessMatch.of(process, state.table().process(key));
             boolean isJudged =
-                    !(isRemembered && lifetimes.postponesJudging(key, arriving, kind)) && identity.isSynced();
-            boolean hadGone = (isJudged && lifetimes.registers(key, arriving, kind)) || isRemembered;
+                    !(isRemembered && lifetimes.postponesJudging(key, arriving, match, kind)) && identity.isSynced();
+            boolean hadGone = (isJudged && lifetimes.registers(key, arriving, match, kind)) || isRemembered;
             boolean replacesStatus = kind.setsStatus() || hadGone || origin == RequestOrigin.EUREKA_PEER;
             StatusState status = status(incoming, before, replacesStatus);
             EncodedInstance encoded = statement(arriving, incoming, status, origin);
             if (status.override() != state.table().overrideStatus(key)) {
                 writer.writeOverride(key, status.override());
-                write(key, encoded, dirty, origin);
+                write(key, encoded, dirty, process, origin);
             } else if (hadGone || !renewsUnchanged(before, encoded, origin)) {
-                write(key, encoded, dirty, origin);
+                write(key, encoded, dirty, process, origin);
             }
             if (ImportMark.isOn(incoming)) {
                 state.live().require(key).lease().markUnconfirmed();
@@ -106,6 +109,20 @@ public record ClientOperations(
         }
         notifier.changed(ClientChange.Kind.REGISTERED, state.live().require(key), origin);
         return RequestOutcome.DONE;
+    }
+
+    /**
+     * Netflix's client, and so Spring's, sends the start of its process as lastUpdatedTimestamp in each registration. A
+     * server overwrites that field with its own time, so it means nothing in a registration that was read from a server.
+     */
+    private static long process(RegisteredInstance incoming, RequestOrigin origin, @Nullable InstanceRecord stored) {
+        long start = incoming.registration().lastUpdatedAt();
+        long dirty = incoming.instance().lastDirtyTimestamp();
+        if (origin == RequestOrigin.CLIENT && !ImportMark.isOn(incoming) && start > 0 && start <= dirty) {
+            return start;
+        }
+        boolean isRepeated = stored != null && stored.isLive() && stored.requireEncoded().lastDirtyTimestamp() == dirty;
+        return stored != null && isRepeated ? stored.process() : ProcessMatch.NO_PROCESS;
     }
 
     /** Throws if peers could not read the statement, or if the registry has no room for it. */
@@ -173,7 +190,7 @@ public record ClientOperations(
     }
 
     /** Writes a statement with this node as the home. */
-    void write(InstanceKey key, EncodedInstance encoded, long dirty, RequestOrigin origin) {
+    void write(InstanceKey key, EncodedInstance encoded, long dirty, long process, RequestOrigin origin) {
         LiveInstance before = state.live().get(key);
         InstanceRecord stored = state.table().instance(key);
         if (stored != null && stored.isLive() && !state.table().isHome(stored)) {
@@ -181,7 +198,7 @@ public record ClientOperations(
         }
         Lease lease = publisher.startLease(key, encoded, before);
         long lastRenewal = before == null ? 0 : before.lease().renewedAt();
-        writer.writeEncoded(key, encoded, dirty, stored, state.table().self(), lease, ActionType.ADDED);
+        writer.writeEncoded(key, encoded, dirty, process, stored, state.table().self(), lease, ActionType.ADDED);
         Renewals.recordSender(state.leases(), lease, lastRenewal, state.now(), origin);
     }
 
@@ -272,7 +289,7 @@ public record ClientOperations(
                 ? publisher.startLease(key, encoded, stored)
                 : publisher.continueLease(record, encoded, stored);
         Version version = record.version();
-        writer.writeEncoded(key, encoded, version.dirty(), record, version.home(), lease, ActionType.ADDED);
+        writer.writeEncoded(key, encoded, version.dirty(), record.process(), record, version.home(), lease, ActionType.ADDED);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.rollcall.replication.replica.request;
 
+import io.rollcall.replication.record.ProcessMatch;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.lease.Lease;
@@ -117,7 +118,7 @@ public final class Lifetimes {
      * Prepares a registration, and returns whether the instance had gone before. Some clients set DOWN as an override when
      * they stop, which must not hold for their next process. The caller publishes the instance.
      */
-    boolean registers(InstanceKey key, EncodedInstance statement, RegistrationKind kind) {
+    boolean registers(InstanceKey key, EncodedInstance statement, ProcessMatch process, RegistrationKind kind) {
         LiveInstance before = state.live().get(key);
         boolean isRemembered = before != null && before.isRemembered();
         // A client without renewals also registers if it has run through the restart.
@@ -131,7 +132,7 @@ public final class Lifetimes {
             returns(
                     key,
                     goneNanos,
-                    statement,
+                    statement, process,
                     stored != null && !stored.isLive() && !stored.isRefutable() ? stored : null);
         }
         return true;
@@ -148,14 +149,14 @@ public final class Lifetimes {
      * Prepares the registration of a remembered instance if this node cannot judge it yet, and returns whether that is so.
      * A peer may still tell that only this node was down.
      */
-    boolean postponesJudging(InstanceKey key, EncodedInstance statement, RegistrationKind kind) {
+    boolean postponesJudging(InstanceKey key, EncodedInstance statement, ProcessMatch process, RegistrationKind kind) {
         NodeId home = state.table().requireInstance(key).version().home();
         Lease lease = state.live().require(key).lease();
         long registeredAt = state.now();
         postpone(key, () -> {
             long goneNanos = registeredAt - state.stays().leaseEndWithDowntime(home, lease);
             if (goneNanos >= 0 && kind != RegistrationKind.CONNECTION) {
-                returns(key, goneNanos, statement, null);
+                returns(key, goneNanos, statement, process, null);
             }
         });
         return state.stays().isWaiting(home);
@@ -206,16 +207,16 @@ public final class Lifetimes {
                 && Math.abs(state.wallMillis() - version.life())
                         < state.settings().homeDeadAfter().toMillis();
         if (hasJustRegistered) {
-            registers(arriving.key(), arriving.requireEncoded(), RegistrationKind.FULL);
+            registers(arriving.key(), arriving.requireEncoded(), ProcessMatch.of(former.process(), arriving.process()), RegistrationKind.FULL);
         }
     }
 
     /** @param cancel the tombstone, if the instance was cancelled or became persistent. Later settings stay */
-    private void returns(InstanceKey key, long goneNanos, EncodedInstance statement, @Nullable InstanceRecord cancel) {
+    private void returns(InstanceKey key, long goneNanos, EncodedInstance statement, ProcessMatch process, @Nullable InstanceRecord cancel) {
         boolean isLate = goneNanos >= LINGER_NANOS;
         // A Nacos instance goes with its connection, or after a lease of seconds, also while its process runs.
         LongPredicate isOfEarlierProcess = setAtMillis ->
-                cancel == null ? isLate || !Marks.isOfNacos(statement) : cancel.cancelsWriteAt(setAtMillis);
+                cancel == null ? process.isOtherOr(isLate || !Marks.isOfNacos(statement)) : cancel.cancelsWriteAt(setAtMillis);
         OverrideRecord override = state.table().override(key);
         if (override != null
                 && override.isLive()

@@ -1,5 +1,6 @@
 package io.rollcall.replication.replica.request;
 
+import io.rollcall.replication.record.ProcessMatch;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.EncodedInstance;
@@ -63,13 +64,15 @@ public record ModeChanges(
         values.replace(key, released.values());
         EncodedInstance encoded = Reports.statement(released.registered(), released.status());
         LiveInstance live = state.live().get(key);
+        long process = ProcessMatch.NO_PROCESS;
         if (live != null && live.encoded().lastDirtyTimestamp() > encoded.lastDirtyTimestamp()) {
             // Its client has registered since the release.
             encoded = live.encoded();
+process = state.table().process(key);
         }
         long dirty = writer.limitTimestamp(
                 encoded.lastDirtyTimestamp(), state.table().instance(key), true);
-        clients.write(key, encoded, dirty, RequestOrigin.CLIENT);
+        clients.write(key, encoded, dirty, process, RequestOrigin.CLIENT);
         clients.notifier().changed(ClientChange.Kind.REGISTERED, state.live().require(key), RequestOrigin.CLIENT);
         return RequestOutcome.DONE;
     }

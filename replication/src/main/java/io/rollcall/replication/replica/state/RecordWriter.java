@@ -39,8 +39,8 @@ public final class RecordWriter {
 
     // Instances
 
-    public void writeLive(InstanceKey key, Version version, EncodedInstance encoded, Lease lease, ActionType action) {
-        write(new InstanceRecord(key, version, encoded, null, table.nextDot()));
+    public void writeLive(InstanceKey key, Version version, EncodedInstance encoded, long process, Lease lease, ActionType action) {
+        write(new InstanceRecord(key, version, encoded, null, table.nextDot(), process));
         publisher.publish(key, lease, action);
     }
 
@@ -49,6 +49,7 @@ public final class RecordWriter {
             InstanceKey key,
             EncodedInstance encoded,
             long dirty,
+            long process,
             @Nullable InstanceRecord stored,
             NodeId home,
             Lease lease,
@@ -62,7 +63,7 @@ public final class RecordWriter {
             epoch = old.epoch() + (!old.home().equals(home) || old.dirty() == dirty ? 1 : 0);
         }
         Version version = new Version(dirty, life, false, epoch, false, encoded.contentHash(), home);
-        writeLive(key, version, encoded, lease, action);
+        writeLive(key, version, encoded, process, lease, action);
     }
 
     /** Writes a statement again with another status, and with a later timestamp if one is given. */
@@ -80,7 +81,7 @@ public final class RecordWriter {
             publisher.publish(key, lease, ActionType.MODIFIED);
         } else {
             NodeId home = record.version().home();
-            writeEncoded(key, encoded, versionDirty, record, home, lease, ActionType.MODIFIED);
+            writeEncoded(key, encoded, versionDirty, record.process(), record, home, lease, ActionType.MODIFIED);
         }
     }
 
@@ -117,6 +118,7 @@ public final class RecordWriter {
                 stored.key(),
                 version,
                 stored.requireEncoded(),
+stored.process(),
                 lease,
                 state.live().nextAction(stored.key()));
     }
@@ -138,7 +140,7 @@ public final class RecordWriter {
         Duration longLease = state.longLease(stored.key());
         long leaseEnd = longLease.isZero() ? 0 : state.wallMillis() + longLease.toMillis();
         Version version = new Version(old.dirty(), life, cancelled, old.epoch(), true, leaseEnd, old.home());
-        write(new InstanceRecord(stored.key(), version, null, reason, table.nextDot()));
+        write(new InstanceRecord(stored.key(), version, null, reason, table.nextDot(), stored.process()));
         publisher.remove(stored.key(), cause);
     }
 
@@ -149,7 +151,7 @@ public final class RecordWriter {
     public void cancelAbsent(InstanceKey key) {
         InstanceRecord stored = table.instance(key);
         Version old = stored == null ? new Version(0, 0, false, 0, true, 0, table.self()) : stored.version();
-        writeCancel(key, old, Math.max(state.wallMillis(), old.life() + 1), old.leaseEndMillis());
+        writeCancel(key, old, Math.max(state.wallMillis(), old.life() + 1), old.leaseEndMillis(), table.process(key));
     }
 
     /** Writes a cancel again with the timestamp of a registration that it had missed, so that its version wins. */
@@ -158,13 +160,13 @@ public final class RecordWriter {
                 cancel.key(),
                 missed.version(),
                 cancel.version().life(),
-                cancel.version().leaseEndMillis());
+                cancel.version().leaseEndMillis(), missed.process());
         publisher.remove(cancel.key(), Cause.CANCELLED);
     }
 
-    private void writeCancel(InstanceKey key, Version old, long life, long leaseEnd) {
+    private void writeCancel(InstanceKey key, Version old, long life, long leaseEnd, long process) {
         Version version = new Version(old.dirty(), life, true, old.epoch(), true, leaseEnd, old.home());
-        write(new InstanceRecord(key, version, null, TombstoneReason.CANCEL, table.nextDot()));
+        write(new InstanceRecord(key, version, null, TombstoneReason.CANCEL, table.nextDot(), process));
     }
 
     // Overrides and notes
@@ -191,7 +193,7 @@ public final class RecordWriter {
         for (RegistryRecord record : table.writtenBy(former)) {
             if (record instanceof InstanceRecord stored) {
                 write(new InstanceRecord(
-                        stored.key(), stored.version(), stored.encoded(), stored.reason(), table.nextDot()));
+                        stored.key(), stored.version(), stored.encoded(), stored.reason(), table.nextDot(), stored.process()));
             } else if (record instanceof OverrideRecord stored) {
                 write(new OverrideRecord(stored.key(), stored.status(), stored.stamp(), table.nextDot()));
             }
@@ -209,7 +211,7 @@ public final class RecordWriter {
                 write(new OverrideRecord(stored.key(), stored.status(), stored.stamp() + 1, table.nextDot()));
             } else if (record instanceof InstanceRecord stored && !stored.isLive()) {
                 Version version = stored.version().movedTo(stored.version().home());
-                write(new InstanceRecord(stored.key(), version, null, stored.reason(), table.nextDot()));
+                write(new InstanceRecord(stored.key(), version, null, stored.reason(), table.nextDot(), stored.process()));
             } else if (record instanceof InstanceRecord stored && table.isHome(stored)) {
                 LiveInstance instance = state.live().get(stored.key());
                 if (instance != null) {

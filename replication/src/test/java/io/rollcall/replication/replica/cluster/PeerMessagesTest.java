@@ -62,7 +62,7 @@ class PeerMessagesTest {
         hear(push(1, new Write.Whole(written(PEER, up("i"), 0, 1))));
         long hash = EncodedInstance.of(up("i")).contentHash();
         InstanceRecord evicted = buried("i", version(PEER, 0, true, 0), TombstoneReason.EVICT, new Dot(PEER, 2));
-        Write named = new Write.ByHash(key("i"), version(THIRD, 1, false, hash), new Dot(PEER, 3));
+        Write named = new Write.ByHash(key("i"), version(THIRD, 1, false, hash), new Dot(PEER, 3), 0);
         PeerStreams.Received received = hear(push(2, new Write.Whole(evicted), named));
 
         assertThat(received.gap()).isTrue();
@@ -103,7 +103,7 @@ class PeerMessagesTest {
         node.register(saying(up("i"), "hello"));
         long hash = node.shown("i").encoded().contentHash();
         PeerStreams.Received received =
-                hear(push(1, new Write.ByHash(key("i"), version(PEER, 7, false, hash), new Dot(PEER, 1))));
+                hear(push(1, new Write.ByHash(key("i"), version(PEER, 7, false, hash), new Dot(PEER, 1), 0)));
         assertThat(received.unknownContents()).isEmpty();
         assertThat(received.gap()).isFalse();
         assertThat(node.said("i").metadata()).containsEntry("says", "hello");

@@ -64,6 +64,10 @@ final class RecordFormat {
                 out.writeLong(override.stamp());
                 write(out, override.dot());
             }
+            // Release 8 stops reading here.
+            if (instance != null) {
+                out.writeLong(instance.process());
+            }
         });
     }
 
@@ -85,6 +89,10 @@ final class RecordFormat {
         OverrideRecord override = in.get() == 0
                 ? null
                 : new OverrideRecord(key, readName(in, InstanceStatus.class), in.getLong(), readDot(in));
+        if (instance != null && in.hasRemaining()) {
+            instance = new InstanceRecord(
+                    key, instance.version(), statement, instance.reason(), instance.dot(), in.getLong());
+        }
         return new KeyRecords(key, instance, override);
     }
 

@@ -108,10 +108,10 @@ class ListFileTest {
         NodeId home = new NodeId("a", 5);
         InstanceKey gone = new InstanceKey("SHOP", "gone");
         InstanceRecord live = new InstanceRecord(
-                saved.key(), new Version(7, 8, false, 9, false, -10, home), saved.encoded(), null, new Dot(home, 1));
+                saved.key(), new Version(7, 8, false, 9, false, -10, home), saved.encoded(), null, new Dot(home, 1), 6);
         OverrideRecord drain = new OverrideRecord(saved.key(), InstanceStatus.OUT_OF_SERVICE, 11, new Dot(home, 2));
         InstanceRecord tombstone = new InstanceRecord(
-                gone, new Version(1, 2, true, 3, true, 4, home), null, TombstoneReason.CANCEL, new Dot(home, 3));
+                gone, new Version(1, 2, true, 3, true, 4, home), null, TombstoneReason.CANCEL, new Dot(home, 3), 1);
         return List.of(
                 new SavedKey(new KeyRecords(saved.key(), live, drain), saved, false),
                 new SavedKey(new KeyRecords(gone, tombstone, null), null, false));
