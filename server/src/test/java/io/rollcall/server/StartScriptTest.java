@@ -91,6 +91,17 @@ class StartScriptTest {
     }
 
     @Test
+    void a_shim_on_the_path_leads_to_the_home_of_its_java() throws Exception {
+        Path shims = Files.createDirectories(folder.resolve("manager/shims"));
+        Path shim = Files.writeString(
+                shims.resolve("java"), "#!/bin/sh\necho '    java.home = " + folder.resolve("jdk") + "' >&2\n");
+        assertThat(shim.toFile().setExecutable(true)).isTrue();
+
+        assertThat(started("25.0.1", Map.of("JAVA_HOME", "", "PATH", shims + ":" + System.getenv("PATH"))))
+                .contains("--sun-misc-unsafe-memory-access=allow", "-jar");
+    }
+
+    @Test
     void own_flags_come_after_those_of_the_script_and_are_no_setting_of_the_node() throws Exception {
         List<String> given =
                 started("17.0.15", Map.of("ROLLCALL_JAVA_OPTS", "-Xmx3g -XX:+UseParallelGC", "ROLLCALL_PORT", "9000"));
@@ -148,6 +159,8 @@ class StartScriptTest {
         "always [madvise] never, -Xmx1g, true",
         "[always] madvise never, -Xmx256m -Xmx2048M, true",
         "always [madvise] never, -Xmx96m, true",
+        "always [madvise] never 2097152, -Xmx160m, true",
+        "always [madvise] never 536870912, -Xmx160m, false",
         "always [madvise] never, -Xmx1g -XX:+UseZGC, false",
         "always [madvise] never, '', false",
         "always madvise [never], -Xmx1g, false",

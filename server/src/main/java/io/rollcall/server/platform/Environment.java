@@ -54,6 +54,9 @@ public interface Environment extends AutoCloseable {
     /** Nanoseconds of the monotonic clock that all loops use. */
     long nanos();
 
+    /** Blocks a thread of a pool for I/O. Never call it on a loop. */
+    void sleep(Duration time) throws InterruptedException;
+
     /** A thread-safe generator of unpredictable numbers. */
     RandomGenerator random();
 

@@ -47,6 +47,11 @@ public class SystemEnvironment implements Environment {
     }
 
     @Override
+    public void sleep(Duration time) throws InterruptedException {
+        Thread.sleep(time.toMillis());
+    }
+
+    @Override
     public RandomGenerator random() {
         return random;
     }

@@ -91,7 +91,7 @@ final class PolledTransport implements RegistryTransport {
                 .kubernetes()
                 .map(source -> new KubernetesPolls(
                         server -> new KubernetesReader(
-                                server.base(), source, access.token(), this::start, environment::nanos, maxBytes),
+                                server.base(), source, access.token(), this::start, environment::nanos, this::sleep, maxBytes),
                         environment::nanos,
                         notes,
                         pods))
@@ -205,6 +205,15 @@ final class PolledTransport implements RegistryTransport {
             throw failure(failures.failed(HttpFailure.of(failed)));
         } catch (TimeoutException late) {
             throw failure("no complete answer within " + limit.toMillis() + " ms");
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            throw failure("this node stops");
+        }
+    }
+
+    private void sleep(Duration time) {
+        try {
+            environment.sleep(time);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw failure("this node stops");

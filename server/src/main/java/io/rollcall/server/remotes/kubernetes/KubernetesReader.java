@@ -1,5 +1,8 @@
 package io.rollcall.server.remotes.kubernetes;
 
+import java.util.function.Consumer;
+import java.util.OptionalLong;
+import java.time.Duration;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.internal.net.OutgoingRequest;
 import io.rollcall.client.tls.TokenFile;
@@ -28,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the namespaces of a Kubernetes API server. If a page fails, the whole reading fails, and the next one begins
- * at the first page. Only a refusal that may concern a single namespace leaves the others usable.
+ * at the first page. Only a refusal that may concern a single namespace leaves the others usable. A request that a busy
+ * server refuses for a short time is repeated, because a reading of many namespaces would otherwise rarely end.
  *
  * <p>The reader polls, because a quiet watch looks like a dead one. It sends no {@code resourceVersion},
  * because the server could then answer from an outdated cache.
@@ -36,6 +40,11 @@ import org.jspecify.annotations.Nullable;
 public final class KubernetesReader {
     /** A wrong {@code Retry-After} must not outlast the copy. */
     private static final int MAX_PAUSE_SECONDS = 60;
+
+    /** The longest {@code Retry-After} of a 429 for which a reading waits, and the most that it waits in all. */
+    private static final int MAX_WAIT_SECONDS = 5;
+
+    private static final int MAX_TOTAL_WAIT_SECONDS = 30;
 
     /** With a round trip of 200 ms, 50 namespaces then take under 3 s. */
     private static final int PARALLEL_REQUESTS = 8;
@@ -48,6 +57,7 @@ public final class KubernetesReader {
     private final Optional<TokenFile> tokenFile;
     private final Http http;
     private final LongSupplier nanos;
+    private final Consumer<Duration> sleep;
     private final long maxBytes;
     private @Nullable Pause pause;
 
@@ -66,12 +76,14 @@ public final class KubernetesReader {
             Optional<TokenFile> tokenFile,
             Http http,
             LongSupplier nanos,
+            Consumer<Duration> sleep,
             long maxBytes) {
         this.base = base;
         this.source = source;
         this.tokenFile = tokenFile;
         this.http = http;
         this.nanos = nanos;
+        this.sleep = sleep;
         this.maxBytes = maxBytes;
     }
 
@@ -111,6 +123,7 @@ public final class KubernetesReader {
         SortedMap<String, String> unread = new TreeMap<>();
         Deque<NamespaceLists> waiting = new ArrayDeque<>(all);
         Deque<OpenRequest> open = new ArrayDeque<>();
+        long secondsLeft = MAX_TOTAL_WAIT_SECONDS;
         while (!waiting.isEmpty() || !open.isEmpty()) {
             while (!waiting.isEmpty() && open.size() < PARALLEL_REQUESTS) {
                 open.add(start(waiting.remove(), token));
@@ -118,16 +131,21 @@ public final class KubernetesReader {
             OpenRequest oldest = open.remove();
             NamespaceLists lists = oldest.lists;
             Answer answer = oldest.answer.get();
+            long wait = Math.max(1, retryAfterSeconds(answer).orElse(MAX_PAUSE_SECONDS));
             if (answer.status() == 200) {
                 lists.add(answer.body());
                 if (!lists.isComplete()) {
                     waiting.addFirst(lists);
                 }
+            } else if (answer.status() == 429 && wait <= Math.min(MAX_WAIT_SECONDS, secondsLeft)) {
+                secondsLeft -= wait;
+                sleep.accept(Duration.ofSeconds(wait));
+                waiting.addFirst(lists);
             } else {
                 RefusedException refusal = refusal(answer, lists.namespace, token);
                 unread.put(lists.namespace, String.valueOf(refusal.getMessage()));
                 if (unread.size() == all.size() || !REFUSALS_OF_NAMESPACE.contains(answer.status())) {
-                    pauseIfAsked(answer, refusal);
+                    retryAfterSeconds(answer).ifPresent(seconds -> pause = new Pause(refusal, nanos.getAsLong() + TimeUnit.SECONDS.toNanos(seconds)));
                     throw refusal;
                 }
             }
@@ -157,12 +175,11 @@ public final class KubernetesReader {
                         + remedy(answer.status(), namespace));
     }
 
-    private void pauseIfAsked(Answer answer, RefusedException refusal) {
-        String retryAfter = answer.headers().getOrDefault("Retry-After", "");
-        if (retryAfter.matches("[0-9]{1,18}")) {
-            long seconds = Math.min(MAX_PAUSE_SECONDS, Long.parseLong(retryAfter));
-            pause = new Pause(refusal, nanos.getAsLong() + TimeUnit.SECONDS.toNanos(seconds));
-        }
+    private static OptionalLong retryAfterSeconds(Answer answer) {
+        String text = answer.headers().getOrDefault("Retry-After", "");
+        return text.matches("[0-9]{1,18}")
+                ? OptionalLong.of(Math.min(MAX_PAUSE_SECONDS, Long.parseLong(text)))
+                : OptionalLong.empty();
     }
 
     /** Returns the message of a Kubernetes Status, or an empty text for any other body. */

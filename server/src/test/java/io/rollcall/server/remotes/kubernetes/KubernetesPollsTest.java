@@ -1,5 +1,7 @@
 package io.rollcall.server.remotes.kubernetes;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import java.util.Map;
 import static io.rollcall.server.remotes.kubernetes.MockApiServer.list;
 import static io.rollcall.server.remotes.kubernetes.MockApiServer.page;
 import static io.rollcall.server.remotes.kubernetes.MockApiServer.pod;
@@ -32,10 +34,42 @@ class KubernetesPollsTest {
 
     private final KubernetesPolls polls = new KubernetesPolls(
             server -> new KubernetesReader(
-                    server.base(), SOURCE, Optional.empty(), request -> () -> answer(request), () -> nanos, 10_000),
+                    server.base(), SOURCE, Optional.empty(), request -> () -> answer(request), () -> nanos, this::sleep, 10_000),
             () -> nanos,
             note -> {},
             MappedServices::applications);
+
+    private void sleep(Duration time) {
+        nanos += time.toNanos();
+    }
+
+    /** A reader of 50 namespaces, at a server that refuses each request whose number is a multiple of {@code period}. */
+    private KubernetesReader throttled(int period) {
+        List<String> names =
+                IntStream.range(0, 50).mapToObj(number -> "team-" + number).toList();
+        var source = new KubernetesSource(names, List.of(), false, List.of(), Optional.empty(), false);
+        ServerReader.Http busy = request -> () -> {
+            ServerReader.Answer usual = answer(request);
+            return requests % period == 0 ? new ServerReader.Answer(429, Map.of("Retry-After", "1"), new byte[0]) : usual;
+        };
+        requests = 0;
+        return new KubernetesReader(SERVER.base(), source, Optional.empty(), busy, () -> nanos, this::sleep, 10_000);
+    }
+
+    @Test
+    void a_reading_repeats_only_the_requests_that_a_busy_server_has_refused() {
+        throttled(20).read();
+
+        assertThat(requests).isEqualTo(105);
+        assertThat(Duration.ofNanos(nanos)).hasSeconds(5);
+    }
+
+    @Test
+    void a_reading_fails_after_it_has_waited_for_half_a_minute() {
+        assertThatThrownBy(throttled(1)::read).hasMessageContaining("429");
+
+        assertThat(Duration.ofNanos(nanos)).hasSeconds(30);
+    }
 
     private ServerReader.Answer answer(OutgoingRequest request) {
         requests++;
@@ -105,7 +139,7 @@ class KubernetesPollsTest {
         var source = new KubernetesSource(names, List.of(), false, List.of(), Optional.empty(), false);
         requests = 0;
 
-        new KubernetesReader(SERVER.base(), source, Optional.empty(), slow, () -> nanos, 10_000).read();
+        new KubernetesReader(SERVER.base(), source, Optional.empty(), slow, () -> nanos, this::sleep, 10_000).read();
 
         assertThat(requests).isEqualTo(100);
         assertThat(nanos / roundTrip).isEqualTo(14);
