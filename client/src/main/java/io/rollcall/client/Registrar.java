@@ -209,17 +209,20 @@ final class Registrar {
         long sentAt = loop.nanos();
         busy = true;
         mayHaveLease = true;
-        failover.send(new RegistryRequest.Register(attempt.instance(), registration.firstVersion()), Replies::refusesContent, reply -> {
-            busy = false;
-            if (reply instanceof RegistryReply.Accepted) {
-                events.registrations.increment();
-                log.info("registered {} as {}", key, attempt.instance().status());
-                registration.accepted(attempt);
-                succeeded(sentAt);
-            } else {
-                notAccepted(attempt, reply);
-            }
-        });
+        failover.send(
+                new RegistryRequest.Register(attempt.instance(), registration.firstVersion()),
+                Replies::refusesContent,
+                reply -> {
+                    busy = false;
+                    if (reply instanceof RegistryReply.Accepted) {
+                        events.registrations.increment();
+                        log.info("registered {} as {}", key, attempt.instance().status());
+                        registration.accepted(attempt);
+                        succeeded(sentAt);
+                    } else {
+                        notAccepted(attempt, reply);
+                    }
+                });
     }
 
     private void notAccepted(DesiredRegistration.Attempt attempt, RegistryReply reply) {

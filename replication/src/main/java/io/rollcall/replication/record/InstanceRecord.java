@@ -15,7 +15,12 @@ import org.jspecify.annotations.Nullable;
  *     it only by {@link ProcessMatch}. It is no part of versions and digests, because release 8 drops it
  */
 public record InstanceRecord(
-        InstanceKey key, Version version, @Nullable EncodedInstance encoded, @Nullable TombstoneReason reason, Dot dot, long process)
+        InstanceKey key,
+        Version version,
+        @Nullable EncodedInstance encoded,
+        @Nullable TombstoneReason reason,
+        Dot dot,
+        long process)
         implements RegistryRecord {
 
     public InstanceRecord {
@@ -31,7 +36,11 @@ public record InstanceRecord(
 
     /** Creates the record of an unknown process. */
     public InstanceRecord(
-            InstanceKey key, Version version, @Nullable EncodedInstance encoded, @Nullable TombstoneReason reason, Dot dot) {
+            InstanceKey key,
+            Version version,
+            @Nullable EncodedInstance encoded,
+            @Nullable TombstoneReason reason,
+            Dot dot) {
         this(key, version, encoded, reason, dot, ProcessMatch.NO_PROCESS);
     }
 

@@ -89,7 +89,7 @@ public sealed interface OutboxItem {
             @Override
             public void write(MessageWriter out) throws IOException {
                 out.open(RecordLayout.BY_HASH).instance(key, version, dot);
-RecordLayout.writeProcess(process, out).end();
+                RecordLayout.writeProcess(process, out).end();
             }
         }
     }

@@ -1,6 +1,5 @@
 package io.rollcall.replication.wire;
 
-import io.rollcall.replication.record.ProcessMatch;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.LeaseTerms;
@@ -10,6 +9,7 @@ import io.rollcall.replication.record.Dot;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.OverrideRecord;
+import io.rollcall.replication.record.ProcessMatch;
 import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.replication.record.TombstoneReason;
 import io.rollcall.replication.record.Version;
@@ -80,7 +80,8 @@ final class RecordLayout {
         LeaseTerms lease = new LeaseTerms(in.positive("seconds between renewals"), in.positive("seconds of a lease"));
         long process = readProcess(in);
         try {
-            return new InstanceRecord(key, version, statement(key, version, members, status, lease), null, dot, process);
+            return new InstanceRecord(
+                    key, version, statement(key, version, members, status, lease), null, dot, process);
         } catch (IllegalArgumentException invalid) {
             throw new UnreadableStatementException(key, dot.writer(), String.valueOf(invalid.getMessage()));
         }

@@ -6,6 +6,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.record.InstanceRecord;
+import io.rollcall.replication.record.ProcessMatch;
 import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.replication.replica.state.InstanceEventListener;
 import io.rollcall.replication.replica.state.InstanceKind;
@@ -137,13 +138,17 @@ final class IncidentRecorder implements InstanceEventListener, RemoteNamespace.L
                 && now instanceof InstanceRecord next
                 && next.isLive()
                 && isRecording.getAsBoolean()) {
-            registeredAgain(old.key(), old.requireEncoded(), next.requireEncoded());
+            registeredAgain(
+                    old.key(),
+                    old.requireEncoded(),
+                    next.requireEncoded(),
+                    ProcessMatch.of(old.process(), next.process()));
         }
     }
 
-    private void registeredAgain(InstanceKey key, EncodedInstance old, EncodedInstance next) {
+    private void registeredAgain(InstanceKey key, EncodedInstance old, EncodedInstance next, ProcessMatch process) {
         boolean startsAgain = old.status() == InstanceStatus.UP && next.status() == InstanceStatus.STARTING;
-        if (startsAgain || followsCrash(key, old, next)) {
+        if (startsAgain || followsCrash(key, old, next, process)) {
             long now = nanos.getAsLong();
             incidents.open(StoredName.of(key), now, incident -> {
                 incident.ended(old);
@@ -157,10 +162,11 @@ final class IncidentRecorder implements InstanceEventListener, RemoteNamespace.L
     }
 
     /** Whether a new process registers as UP after crash detection has found the last one dead. */
-    private boolean followsCrash(InstanceKey key, EncodedInstance old, EncodedInstance next) {
+    private boolean followsCrash(InstanceKey key, EncodedInstance old, EncodedInstance next, ProcessMatch process) {
         return old.status() == InstanceStatus.UP
                 && next.status() == InstanceStatus.UP
-                && next.lastDirtyTimestamp() - old.lastDirtyTimestamp() >= InstanceFailures.SHORTEST_RUN.toMillis()
+                && process.isOtherOr(next.lastDirtyTimestamp() - old.lastDirtyTimestamp()
+                        >= InstanceFailures.SHORTEST_RUN.toMillis())
                 && holds.get()
                         .reason(key)
                         .filter(reason -> reason != HoldReason.EXPIRED && reason != HoldReason.NOT_RETURNED)

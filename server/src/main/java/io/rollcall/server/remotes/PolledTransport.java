@@ -91,7 +91,13 @@ final class PolledTransport implements RegistryTransport {
                 .kubernetes()
                 .map(source -> new KubernetesPolls(
                         server -> new KubernetesReader(
-                                server.base(), source, access.token(), this::start, environment::nanos, this::sleep, maxBytes),
+                                server.base(),
+                                source,
+                                access.token(),
+                                this::start,
+                                environment::nanos,
+                                this::sleep,
+                                maxBytes),
                         environment::nanos,
                         notes,
                         pods))

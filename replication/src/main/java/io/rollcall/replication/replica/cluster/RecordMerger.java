@@ -1,6 +1,5 @@
 package io.rollcall.replication.replica.cluster;
 
-import io.rollcall.replication.record.ProcessMatch;
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.EncodedInstance;
@@ -9,6 +8,7 @@ import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.record.Dot;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.record.ProcessMatch;
 import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.replication.record.TombstoneReason;
 import io.rollcall.replication.record.Version;

@@ -1,6 +1,5 @@
 package io.rollcall.replication.replica.request;
 
-import io.rollcall.replication.record.ProcessMatch;
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
@@ -16,6 +15,7 @@ import io.rollcall.replication.record.DirtyCheck;
 import io.rollcall.replication.record.Footprint;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.record.ProcessMatch;
 import io.rollcall.replication.record.TombstoneReason;
 import io.rollcall.replication.record.Version;
 import io.rollcall.replication.replica.cluster.ClusterStatus;
@@ -121,7 +121,8 @@ public record ClientOperations(
         if (origin == RequestOrigin.CLIENT && !ImportMark.isOn(incoming) && start > 0 && start <= dirty) {
             return start;
         }
-        boolean isRepeated = stored != null && stored.isLive() && stored.requireEncoded().lastDirtyTimestamp() == dirty;
+        boolean isRepeated =
+                stored != null && stored.isLive() && stored.requireEncoded().lastDirtyTimestamp() == dirty;
         return stored != null && isRepeated ? stored.process() : ProcessMatch.NO_PROCESS;
     }
 
@@ -289,7 +290,8 @@ public record ClientOperations(
                 ? publisher.startLease(key, encoded, stored)
                 : publisher.continueLease(record, encoded, stored);
         Version version = record.version();
-        writer.writeEncoded(key, encoded, version.dirty(), record.process(), record, version.home(), lease, ActionType.ADDED);
+        writer.writeEncoded(
+                key, encoded, version.dirty(), record.process(), record, version.home(), lease, ActionType.ADDED);
     }
 
     /**

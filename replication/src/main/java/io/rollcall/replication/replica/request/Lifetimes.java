@@ -1,12 +1,12 @@
 package io.rollcall.replication.replica.request;
 
-import io.rollcall.replication.record.ProcessMatch;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.OverrideRecord;
+import io.rollcall.replication.record.ProcessMatch;
 import io.rollcall.replication.record.Version;
 import io.rollcall.replication.replica.cluster.ClusterStatus;
 import io.rollcall.replication.replica.state.HomeHolds;
@@ -132,7 +132,8 @@ public final class Lifetimes {
             returns(
                     key,
                     goneNanos,
-                    statement, process,
+                    statement,
+                    process,
                     stored != null && !stored.isLive() && !stored.isRefutable() ? stored : null);
         }
         return true;
@@ -207,16 +208,26 @@ public final class Lifetimes {
                 && Math.abs(state.wallMillis() - version.life())
                         < state.settings().homeDeadAfter().toMillis();
         if (hasJustRegistered) {
-            registers(arriving.key(), arriving.requireEncoded(), ProcessMatch.of(former.process(), arriving.process()), RegistrationKind.FULL);
+            registers(
+                    arriving.key(),
+                    arriving.requireEncoded(),
+                    ProcessMatch.of(former.process(), arriving.process()),
+                    RegistrationKind.FULL);
         }
     }
 
     /** @param cancel the tombstone, if the instance was cancelled or became persistent. Later settings stay */
-    private void returns(InstanceKey key, long goneNanos, EncodedInstance statement, ProcessMatch process, @Nullable InstanceRecord cancel) {
+    private void returns(
+            InstanceKey key,
+            long goneNanos,
+            EncodedInstance statement,
+            ProcessMatch process,
+            @Nullable InstanceRecord cancel) {
         boolean isLate = goneNanos >= LINGER_NANOS;
         // A Nacos instance goes with its connection, or after a lease of seconds, also while its process runs.
-        LongPredicate isOfEarlierProcess = setAtMillis ->
-                cancel == null ? process.isOtherOr(isLate || !Marks.isOfNacos(statement)) : cancel.cancelsWriteAt(setAtMillis);
+        LongPredicate isOfEarlierProcess = setAtMillis -> cancel == null
+                ? process.isOtherOr(isLate || !Marks.isOfNacos(statement))
+                : cancel.cancelsWriteAt(setAtMillis);
         OverrideRecord override = state.table().override(key);
         if (override != null
                 && override.isLive()

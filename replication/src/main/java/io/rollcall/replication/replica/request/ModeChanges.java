@@ -1,10 +1,10 @@
 package io.rollcall.replication.replica.request;
 
-import io.rollcall.replication.record.ProcessMatch;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.record.InstanceRecord;
+import io.rollcall.replication.record.ProcessMatch;
 import io.rollcall.replication.record.TombstoneReason;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.RecordWriter;
@@ -68,7 +68,7 @@ public record ModeChanges(
         if (live != null && live.encoded().lastDirtyTimestamp() > encoded.lastDirtyTimestamp()) {
             // Its client has registered since the release.
             encoded = live.encoded();
-process = state.table().process(key);
+            process = state.table().process(key);
         }
         long dirty = writer.limitTimestamp(
                 encoded.lastDirtyTimestamp(), state.table().instance(key), true);

@@ -59,7 +59,7 @@ public record InstancePublisher(
                     && !state.stays().arePostponed()) {
                 state.count(ReplicationCounter.SHOWN, key);
             }
-            state.live().list(now);
+            state.live().list(now.continuing(listed));
         } else {
             state.live().changed(key);
         }
@@ -68,6 +68,7 @@ public record InstancePublisher(
     private LiveInstance instance(
             InstanceKey key, InstanceKind kind, EncodedInstance encoded, Lease lease, ActionType action) {
         InstanceStatus override = state.table().overrideStatus(key);
+        long now = state.wallMillis();
         return new LiveInstance(
                 key,
                 kind,
@@ -75,9 +76,11 @@ public record InstancePublisher(
                 StatusRules.shown(encoded, override, null),
                 override == null ? InstanceStatus.UNKNOWN : override,
                 lease,
-                state.wallMillis(),
+                now,
                 action,
-                state.live().coverage().covers().test(key, encoded));
+                state.live().coverage().covers().test(key, encoded),
+                state.table().process(key),
+                now);
     }
 
     /** Starts the retention time of a tombstone or override that was stored. */

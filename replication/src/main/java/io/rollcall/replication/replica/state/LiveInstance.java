@@ -1,11 +1,16 @@
 package io.rollcall.replication.replica.state;
 
 import io.rollcall.client.model.ActionType;
+import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.lease.Lease;
+import io.rollcall.replication.record.InstanceRecord;
+import io.rollcall.replication.record.ProcessMatch;
 import io.rollcall.replication.replica.status.RuleCoverage;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An instance as this node shows it: its statement, its override, and its lease. An entry that is kept elsewhere is
@@ -18,6 +23,9 @@ import io.rollcall.replication.replica.status.RuleCoverage;
  * @param action the type of that change
  * @param isInMaintenance whether {@link RuleCoverage} covers the instance. Only {@link #withMaintenance} puts that into
  *     the status
+ * @param process see {@link InstanceRecord#process}
+ * @param steadySinceMillis since when this node has listed this process with this status and address. For an unknown
+ *     process, each change counts
  */
 public record LiveInstance(
         InstanceKey key,
@@ -28,7 +36,33 @@ public record LiveInstance(
         Lease lease,
         long lastUpdatedMillis,
         ActionType action,
-        boolean isInMaintenance) {
+        boolean isInMaintenance,
+        long process,
+        long steadySinceMillis) {
+
+    public LiveInstance(
+            InstanceKey key,
+            InstanceKind kind,
+            EncodedInstance encoded,
+            InstanceStatus status,
+            InstanceStatus overriddenStatus,
+            Lease lease,
+            long lastUpdatedMillis,
+            ActionType action,
+            boolean isInMaintenance) {
+        this(
+                key,
+                kind,
+                encoded,
+                status,
+                overriddenStatus,
+                lease,
+                lastUpdatedMillis,
+                action,
+                isInMaintenance,
+                ProcessMatch.NO_PROCESS,
+                lastUpdatedMillis);
+    }
 
     public LiveInstance(
             InstanceKey key,
@@ -54,14 +88,26 @@ public record LiveInstance(
                         lease,
                         lastUpdatedMillis,
                         action,
-                        true)
+                        true,
+                        process,
+                        steadySinceMillis)
                 : this;
     }
 
     /** Returns this instance as the list of changes shows it after its removal. */
     public LiveInstance deleted(long nowMillis) {
         return new LiveInstance(
-                key, kind, encoded, status, overriddenStatus, lease, nowMillis, ActionType.DELETED, isInMaintenance);
+                key,
+                kind,
+                encoded,
+                status,
+                overriddenStatus,
+                lease,
+                nowMillis,
+                ActionType.DELETED,
+                isInMaintenance,
+                process,
+                steadySinceMillis);
     }
 
     /** Whether the instance is out of service. A drained instance that shuts down may have the status DOWN. */
@@ -86,7 +132,9 @@ public record LiveInstance(
                 lease,
                 lastUpdatedMillis,
                 ActionType.MODIFIED,
-                isInMaintenance);
+                isInMaintenance,
+                process,
+                steadySinceMillis);
     }
 
     /** Not DOWN, because Spring's health endpoint shows the listed status, and probes would restart a living process. */
@@ -100,7 +148,9 @@ public record LiveInstance(
                 lease,
                 lastUpdatedMillis,
                 action,
-                isInMaintenance);
+                isInMaintenance,
+                process,
+                steadySinceMillis);
     }
 
     public boolean isSkipped() {
@@ -113,7 +163,46 @@ public record LiveInstance(
 
     public LiveInstance withEncoded(EncodedInstance other) {
         return new LiveInstance(
-                key, kind, other, status, overriddenStatus, lease, lastUpdatedMillis, action, isInMaintenance);
+                key,
+                kind,
+                other,
+                status,
+                overriddenStatus,
+                lease,
+                lastUpdatedMillis,
+                action,
+                isInMaintenance,
+                process,
+                steadySinceMillis);
+    }
+
+    /** Returns this instance with the steady time of its earlier state, if callers see the same process as before. */
+    LiveInstance continuing(@Nullable LiveInstance before) {
+        boolean isSteady = before != null
+                && ProcessMatch.of(process, before.process) == ProcessMatch.SAME
+                && kind == before.kind
+                && status == before.status
+                && isInMaintenance == before.isInMaintenance
+                && (encoded.equals(before.encoded) || address(encoded).equals(address(before.encoded)));
+        return before != null && isSteady
+                ? new LiveInstance(
+                        key,
+                        kind,
+                        encoded,
+                        status,
+                        overriddenStatus,
+                        lease,
+                        lastUpdatedMillis,
+                        action,
+                        isInMaintenance,
+                        process,
+                        before.steadySinceMillis)
+                : this;
+    }
+
+    private static List<Object> address(EncodedInstance encoded) {
+        Instance at = encoded.instance();
+        return List.of(at.hostName(), at.ipAddr(), at.port(), at.securePort(), at.vips());
     }
 
     /** Whether the two differ at most in the time and type of their last change, and in their lease. */

@@ -39,7 +39,8 @@ public final class RecordWriter {
 
     // Instances
 
-    public void writeLive(InstanceKey key, Version version, EncodedInstance encoded, long process, Lease lease, ActionType action) {
+    public void writeLive(
+            InstanceKey key, Version version, EncodedInstance encoded, long process, Lease lease, ActionType action) {
         write(new InstanceRecord(key, version, encoded, null, table.nextDot(), process));
         publisher.publish(key, lease, action);
     }
@@ -118,7 +119,7 @@ public final class RecordWriter {
                 stored.key(),
                 version,
                 stored.requireEncoded(),
-stored.process(),
+                stored.process(),
                 lease,
                 state.live().nextAction(stored.key()));
     }
@@ -160,7 +161,8 @@ stored.process(),
                 cancel.key(),
                 missed.version(),
                 cancel.version().life(),
-                cancel.version().leaseEndMillis(), missed.process());
+                cancel.version().leaseEndMillis(),
+                missed.process());
         publisher.remove(cancel.key(), Cause.CANCELLED);
     }
 
@@ -193,7 +195,12 @@ stored.process(),
         for (RegistryRecord record : table.writtenBy(former)) {
             if (record instanceof InstanceRecord stored) {
                 write(new InstanceRecord(
-                        stored.key(), stored.version(), stored.encoded(), stored.reason(), table.nextDot(), stored.process()));
+                        stored.key(),
+                        stored.version(),
+                        stored.encoded(),
+                        stored.reason(),
+                        table.nextDot(),
+                        stored.process()));
             } else if (record instanceof OverrideRecord stored) {
                 write(new OverrideRecord(stored.key(), stored.status(), stored.stamp(), table.nextDot()));
             }
@@ -211,7 +218,8 @@ stored.process(),
                 write(new OverrideRecord(stored.key(), stored.status(), stored.stamp() + 1, table.nextDot()));
             } else if (record instanceof InstanceRecord stored && !stored.isLive()) {
                 Version version = stored.version().movedTo(stored.version().home());
-                write(new InstanceRecord(stored.key(), version, null, stored.reason(), table.nextDot(), stored.process()));
+                write(new InstanceRecord(
+                        stored.key(), version, null, stored.reason(), table.nextDot(), stored.process()));
             } else if (record instanceof InstanceRecord stored && table.isHome(stored)) {
                 LiveInstance instance = state.live().get(stored.key());
                 if (instance != null) {

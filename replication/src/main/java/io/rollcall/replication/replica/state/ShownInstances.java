@@ -63,7 +63,9 @@ public final class ShownInstances implements ChangeListener {
                 stated.lease(),
                 stated.lastUpdatedMillis(),
                 stated.action(),
-                stated.isInMaintenance());
+                stated.isInMaintenance(),
+                stated.process(),
+                stated.steadySinceMillis());
     }
 
     /** Returns a listed instance as readers see it. */

@@ -71,6 +71,21 @@ class ProcessTest {
         assertThat(process()).isZero();
     }
 
+    @Test
+    void only_another_process_status_or_address_ends_the_steady_time() {
+        register(FIRST, START);
+        node.passSeconds(1);
+        register(FIRST, START + 1_000);
+        assertThat(node.shown("a").steadySinceMillis()).isEqualTo(START);
+
+        register(START, START + 1_001);
+        assertThat(node.shown("a").steadySinceMillis()).isEqualTo(START + 1_000);
+
+        node.passSeconds(1);
+        node.setStatus("a", DOWN);
+        assertThat(node.shown("a").steadySinceMillis()).isEqualTo(START + 2_000);
+    }
+
     @ParameterizedTest
     @CsvSource({FIRST + ", OUT_OF_SERVICE", START + ", UP", "0, UP"})
     void only_the_same_process_keeps_its_drain_after_an_expiry(long returning, InstanceStatus shown) {

@@ -3,6 +3,7 @@ package io.rollcall.server.liveness.crashes;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.record.InstanceRecord;
+import io.rollcall.replication.record.ProcessMatch;
 import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.InstanceEventListener;
@@ -99,7 +100,9 @@ public final class ClientRequests implements InstanceEventListener, RequestListe
             InstanceKey key, long dirty, @Nullable InetAddress source, @Nullable ClientConnection connection) {
         TrackedInstance instance = find(key, connection);
         if (instance != null) {
-            instance.registered(dirty, source, connection, now());
+            LiveInstance listed = replica.get(key);
+            instance.registered(
+                    dirty, listed == null ? ProcessMatch.NO_PROCESS : listed.process(), source, connection, now());
             changed(instance);
         }
     }

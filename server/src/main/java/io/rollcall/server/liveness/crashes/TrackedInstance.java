@@ -2,6 +2,7 @@ package io.rollcall.server.liveness.crashes;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.replication.record.ProcessMatch;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.ReplicaSettings;
 import io.rollcall.server.platform.config.checks.CheckMetadata;
@@ -33,6 +34,7 @@ final class TrackedInstance {
     private @Nullable InstancePort registeredPort;
     private @Nullable EncodedInstance statement;
     private long dirty;
+    private long process;
     private boolean hasJustRegistered = true;
     private boolean isExempt;
 
@@ -58,6 +60,7 @@ final class TrackedInstance {
     TrackedInstance(LiveInstance instance, long now) {
         this.key = instance.key();
         this.dirty = instance.encoded().lastDirtyTimestamp();
+        this.process = instance.process();
         this.evidence = new Evidence(now);
     }
 
@@ -79,8 +82,9 @@ final class TrackedInstance {
         return isNews;
     }
 
-    synchronized void registered(long newDirty, @Nullable InetAddress from, @Nullable ClientConnection over, long now) {
-        if (newDirty != dirty && (over == null || over != connection)) {
+    synchronized void registered(
+            long newDirty, long newProcess, @Nullable InetAddress from, @Nullable ClientConnection over, long now) {
+        if (ProcessMatch.of(newProcess, process).isOtherOr(newDirty != dirty && (over == null || over != connection))) {
             evidence.reset(now);
             source = null;
         } else if (newDirty != dirty && evidence.coverage() == PortCoverage.UNREACHED) {
@@ -88,6 +92,7 @@ final class TrackedInstance {
             evidence.awaitFirstConnect(now);
         }
         dirty = newDirty;
+        process = newProcess;
         hasJustRegistered = over != null;
         connection = over;
         renewed(from, over, now);

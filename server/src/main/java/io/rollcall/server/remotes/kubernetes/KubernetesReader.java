@@ -1,8 +1,5 @@
 package io.rollcall.server.remotes.kubernetes;
 
-import java.util.function.Consumer;
-import java.util.OptionalLong;
-import java.time.Duration;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.internal.net.OutgoingRequest;
 import io.rollcall.client.tls.TokenFile;
@@ -14,16 +11,19 @@ import io.rollcall.server.feature.ServerReader.Http;
 import io.rollcall.server.feature.ServerReader.RefusedException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.zip.CRC32C;
@@ -145,7 +145,9 @@ public final class KubernetesReader {
                 RefusedException refusal = refusal(answer, lists.namespace, token);
                 unread.put(lists.namespace, String.valueOf(refusal.getMessage()));
                 if (unread.size() == all.size() || !REFUSALS_OF_NAMESPACE.contains(answer.status())) {
-                    retryAfterSeconds(answer).ifPresent(seconds -> pause = new Pause(refusal, nanos.getAsLong() + TimeUnit.SECONDS.toNanos(seconds)));
+                    retryAfterSeconds(answer)
+                            .ifPresent(seconds ->
+                                    pause = new Pause(refusal, nanos.getAsLong() + TimeUnit.SECONDS.toNanos(seconds)));
                     throw refusal;
                 }
             }

@@ -1,12 +1,11 @@
 package io.rollcall.server.remotes.kubernetes;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import java.util.Map;
 import static io.rollcall.server.remotes.kubernetes.MockApiServer.list;
 import static io.rollcall.server.remotes.kubernetes.MockApiServer.page;
 import static io.rollcall.server.remotes.kubernetes.MockApiServer.pod;
 import static io.rollcall.server.remotes.kubernetes.MockApiServer.service;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.client.RegistryReply;
 import io.rollcall.client.RegistryRequest;
@@ -17,6 +16,7 @@ import io.rollcall.server.feature.ServerReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,7 +34,13 @@ class KubernetesPollsTest {
 
     private final KubernetesPolls polls = new KubernetesPolls(
             server -> new KubernetesReader(
-                    server.base(), SOURCE, Optional.empty(), request -> () -> answer(request), () -> nanos, this::sleep, 10_000),
+                    server.base(),
+                    SOURCE,
+                    Optional.empty(),
+                    request -> () -> answer(request),
+                    () -> nanos,
+                    this::sleep,
+                    10_000),
             () -> nanos,
             note -> {},
             MappedServices::applications);
@@ -50,7 +56,9 @@ class KubernetesPollsTest {
         var source = new KubernetesSource(names, List.of(), false, List.of(), Optional.empty(), false);
         ServerReader.Http busy = request -> () -> {
             ServerReader.Answer usual = answer(request);
-            return requests % period == 0 ? new ServerReader.Answer(429, Map.of("Retry-After", "1"), new byte[0]) : usual;
+            return requests % period == 0
+                    ? new ServerReader.Answer(429, Map.of("Retry-After", "1"), new byte[0])
+                    : usual;
         };
         requests = 0;
         return new KubernetesReader(SERVER.base(), source, Optional.empty(), busy, () -> nanos, this::sleep, 10_000);

@@ -39,7 +39,8 @@ class ServiceMappingTest {
         ServerReader.Http http = request -> () -> new ServerReader.Answer(
                 200,
                 (request.uri().getPath().endsWith("/services") ? services : slices).getBytes(StandardCharsets.UTF_8));
-        return new KubernetesReader(URI.create("https://api.example/"), source, Optional.empty(), http, () -> 0, time -> {}, 15_000)
+        return new KubernetesReader(
+                        URI.create("https://api.example/"), source, Optional.empty(), http, () -> 0, time -> {}, 15_000)
                 .read()
                 .content()
                 .get();
