@@ -574,7 +574,7 @@
             <artifactId>maven-javadoc-plugin</artifactId>
             <configuration>
               <doclint>none</doclint>
-              <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
+              <excludePackageNames>*.internal:*.internal.*:io.rollcall.client.log:io.rollcall.client.loop:io.rollcall.client.settings:io.rollcall.client.tls:io.rollcall.client.wire</excludePackageNames>
               <notimestamp>true</notimestamp>
               <quiet>true</quiet>
             </configuration>

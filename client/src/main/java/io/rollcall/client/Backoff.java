@@ -1,5 +1,6 @@
 package io.rollcall.client;
 
+import io.rollcall.client.settings.Durations;
 import java.time.Duration;
 
 /**
@@ -11,7 +12,7 @@ import java.time.Duration;
  */
 public record Backoff(Duration first, Duration most) {
     public Backoff {
-        ClientSettings.requirePositive("the first delay", first);
+        Durations.requirePositive("the first delay", first);
         if (most.compareTo(first) < 0) {
             throw new IllegalArgumentException("the longest delay " + most + " is shorter than the first, " + first);
         }

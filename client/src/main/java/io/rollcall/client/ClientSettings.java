@@ -1,5 +1,11 @@
 package io.rollcall.client;
 
+import io.rollcall.client.internal.settings.CallSettings;
+import io.rollcall.client.internal.settings.Distrust;
+import io.rollcall.client.internal.settings.LoginFiles;
+import io.rollcall.client.internal.settings.LookUpScope;
+import io.rollcall.client.internal.settings.LookUpSettings;
+import io.rollcall.client.internal.transport.Interest;
 import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.Instance;
 import java.net.URI;
@@ -22,10 +28,10 @@ public record ClientSettings(
         List<ServerAddress> servers,
         String zone,
         @Nullable Instance instance,
-        LookUp lookUp,
-        Calls calls,
+        LookUpSettings lookUp,
+        CallSettings calls,
         String namespace,
-        Login login) {
+        LoginFiles login) {
 
     public ClientSettings {
         servers = checked(servers, namespace);
@@ -50,98 +56,6 @@ public record ClientSettings(
             throw new IllegalArgumentException("a server is given twice: " + servers);
         }
         return servers;
-    }
-
-    /**
-     * How the registry is read.
-     *
-     * @param enabled whether the registry is read at all
-     * @param interval time between two polls
-     * @param snapshot file for a start without servers; null for none
-     */
-    public record LookUp(
-            boolean enabled,
-            Duration interval,
-            boolean onlyUp,
-            boolean watch,
-            Distrust distrust,
-            @Nullable Path snapshot,
-            long maxBodyBytes,
-            LookUpScope scope) {
-        public LookUp {
-            requirePositive("refreshInterval", interval);
-            if (maxBodyBytes < 1_024) {
-                throw new IllegalArgumentException("maxBodyBytes " + maxBodyBytes + " is less than 1024");
-            }
-        }
-    }
-
-    /**
-     * When a list that suddenly empties is not accepted, because it indicates a broken server rather than a broken
-     * fleet. Two cases are doubtful:
-     *
-     * <ul>
-     *   <li>a full list that is empty or has less than half of the known instances
-     *   <li>changes that, within the window, remove more than half of the instances and more than {@code few}
-     * </ul>
-     *
-     * @param time how long servers must report the smaller list until it is accepted; zero accepts it at once
-     * @param window time over which changes are added up, more than zero; the effective window is up to twice as long
-     * @param few number of instances that changes may always remove at once, 0 or more
-     */
-    public record Distrust(Duration time, Duration window, int few) {
-        /** Two minutes; more than half of the instances, and more than 5, within 10 to 20 s. */
-        public static final Distrust DEFAULT = new Distrust(Duration.ofMinutes(2), Duration.ofSeconds(10), 5);
-
-        public Distrust {
-            if (time.isNegative()) {
-                throw new IllegalArgumentException("distrust " + time + " is negative");
-            }
-            requirePositive("distrust window", window);
-            if (few < 0) {
-                throw new IllegalArgumentException("few " + few + " is negative");
-            }
-        }
-    }
-
-    /**
-     * How servers are called. All times are more than zero.
-     *
-     * @param trusted PEM file of the authorities whose certificates are accepted; null for those of Java
-     */
-    public record Calls(
-            Duration connectTimeout,
-            Duration requestTimeout,
-            Duration fetchTimeout,
-            Duration closeTimeout,
-            Backoff quarantine,
-            Backoff retry,
-            @Nullable Path trusted) {
-        public Calls {
-            requirePositive("connectTimeout", connectTimeout);
-            requirePositive("requestTimeout", requestTimeout);
-            requirePositive("fetchTimeout", fetchTimeout);
-            requirePositive("closeTimeout", closeTimeout);
-        }
-    }
-
-    /** The files with which the client proves who it is; null for those that it does not have. */
-    public record Login(@Nullable Path tokenFile, @Nullable Path keyFile, @Nullable Path certificatesFile) {
-        /** Neither a token nor a certificate. */
-        public static final Login NONE = new Login(null, null, null);
-
-        public Login {
-            if ((keyFile == null) != (certificatesFile == null)) {
-                throw new IllegalArgumentException(
-                        "a client certificate needs both a key file and a certificates file");
-            }
-        }
-    }
-
-    static void requirePositive(String what, Duration duration) {
-        if (duration.isNegative() || duration.isZero()) {
-            throw new IllegalArgumentException(what + " " + duration + " is not more than zero");
-        }
     }
 
     /** Creates a builder with default settings. At least one server must be added. */
@@ -175,7 +89,7 @@ public record ClientSettings(
         private Backoff quarantine = new Backoff(Duration.ofSeconds(5), Duration.ofMinutes(5));
         private Backoff retry = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30));
         private @Nullable Path trusted;
-        private Login login = Login.NONE;
+        private LoginFiles login = LoginFiles.NONE;
 
         private Builder() {}
 
@@ -294,7 +208,7 @@ public record ClientSettings(
         }
 
         /** Sets the complete rule for a list that suddenly empties. Default: {@link Distrust#DEFAULT}. */
-        public Builder distrust(Distrust rule) {
+        Builder distrust(Distrust rule) {
             this.distrust = rule;
             return this;
         }
@@ -349,7 +263,7 @@ public record ClientSettings(
          * each request, so another program can renew it. Default: none.
          */
         public Builder token(Path file) {
-            this.login = new Login(file, login.keyFile(), login.certificatesFile());
+            this.login = new LoginFiles(file, login.keyFile(), login.certificatesFile());
             return this;
         }
 
@@ -361,7 +275,7 @@ public record ClientSettings(
          * @param certificatesFile its certificate, and those that lead up to the authority; may be the same file
          */
         public Builder certificate(Path keyFile, Path certificatesFile) {
-            this.login = new Login(login.tokenFile(), keyFile, certificatesFile);
+            this.login = new LoginFiles(login.tokenFile(), keyFile, certificatesFile);
             return this;
         }
 
@@ -395,7 +309,7 @@ public record ClientSettings(
                             .toList(),
                     own,
                     instance,
-                    new LookUp(
+                    new LookUpSettings(
                             lookUp,
                             refreshInterval,
                             onlyUp,
@@ -404,7 +318,8 @@ public record ClientSettings(
                             snapshot,
                             maxBodyBytes,
                             new LookUpScope(applications, firstLookUp, caller)),
-                    new Calls(connectTimeout, requestTimeout, fetchTimeout, closeTimeout, quarantine, retry, trusted),
+                    new CallSettings(
+                            connectTimeout, requestTimeout, fetchTimeout, closeTimeout, quarantine, retry, trusted),
                     namespace,
                     login);
         }

@@ -3,6 +3,9 @@ package io.rollcall.client;
 import io.rollcall.client.internal.EventLoops;
 import io.rollcall.client.internal.directory.Extent;
 import io.rollcall.client.internal.http.FollowRequest;
+import io.rollcall.client.internal.settings.LookUpScope;
+import io.rollcall.client.internal.settings.LookUpSettings;
+import io.rollcall.client.internal.transport.Interest;
 import io.rollcall.client.log.SafeLog;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.wire.Excerpt;
@@ -84,7 +87,7 @@ final class Demand {
 
     private final Set<String> explained = ConcurrentHashMap.newKeySet();
 
-    Demand(ClientSettings.LookUp lookUp, Loop loop, Supplier<Supply> supply) {
+    Demand(LookUpSettings lookUp, Loop loop, Supplier<Supply> supply) {
         LookUpScope scope = lookUp.scope();
         this.isOnDemand = scope.firstLookUp() != null;
         this.longestWait = Objects.requireNonNullElse(scope.firstLookUp(), LookUpScope.USUAL_WAIT);

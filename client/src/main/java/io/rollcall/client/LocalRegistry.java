@@ -7,6 +7,8 @@ import io.rollcall.client.internal.directory.InstanceIndex;
 import io.rollcall.client.internal.directory.Listeners;
 import io.rollcall.client.internal.servers.Failover;
 import io.rollcall.client.internal.servers.ServerList;
+import io.rollcall.client.internal.settings.LookUpSettings;
+import io.rollcall.client.internal.transport.ClientEnvironment;
 import io.rollcall.client.model.Instance;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,7 +41,7 @@ final class LocalRegistry {
             ClientEnvironment environment,
             EventCounter events,
             Runnable whenMoved) {
-        ClientSettings.LookUp lookUp = settings.lookUp();
+        LookUpSettings lookUp = settings.lookUp();
         this.loop = loop;
         failover = new Failover(servers, environment.transport(), loop, events, this::serverAnswers);
         // The hand-over is supervised too, because a future would swallow its exception.

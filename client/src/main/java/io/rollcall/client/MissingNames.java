@@ -2,6 +2,8 @@ package io.rollcall.client;
 
 import io.rollcall.client.internal.directory.Extent;
 import io.rollcall.client.internal.servers.NameLoader;
+import io.rollcall.client.internal.transport.Interest;
+import io.rollcall.client.internal.transport.RegistryReply;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the {@link NameLoader} the names that look-ups wait for, and caches its replies. Confined to the loop. */

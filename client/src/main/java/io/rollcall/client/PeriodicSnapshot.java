@@ -5,6 +5,8 @@ import io.rollcall.client.internal.directory.DiskSnapshot;
 import io.rollcall.client.internal.directory.Extent;
 import io.rollcall.client.internal.directory.SavedNames;
 import io.rollcall.client.internal.http.FollowRequest;
+import io.rollcall.client.internal.settings.LookUpScope;
+import io.rollcall.client.internal.transport.ClientEnvironment;
 import io.rollcall.client.log.SafeLog;
 import io.rollcall.client.loop.Loop;
 import java.io.IOException;

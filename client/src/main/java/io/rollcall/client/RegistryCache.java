@@ -5,10 +5,12 @@ import io.rollcall.client.internal.directory.Extent;
 import io.rollcall.client.internal.directory.InstanceIndex;
 import io.rollcall.client.internal.directory.Outline;
 import io.rollcall.client.internal.directory.RecentPeak;
+import io.rollcall.client.internal.settings.Distrust;
+import io.rollcall.client.internal.transport.RegistryReply;
 import io.rollcall.client.log.SafeLog;
-import io.rollcall.client.model.Applications;
 import io.rollcall.client.model.RegisteredInstance;
-import io.rollcall.client.model.Standing;
+import io.rollcall.client.model.internal.Applications;
+import io.rollcall.client.model.internal.Standing;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -17,14 +19,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The current {@link Directory}. If an answer removes too many instances at once, they are kept until {@link
- * ClientSettings.Distrust} allows their removal. The rule counts the whole registry, also if the client follows
+ * Distrust} allows their removal. The rule counts the whole registry, also if the client follows
  * only some applications. Written on the loop, readable from any thread.
  */
 final class RegistryCache {
     private static final SafeLog log = SafeLog.of(RegistryCache.class);
 
     private final InstanceIndex.Selection selection;
-    private final ClientSettings.Distrust distrust;
+    private final Distrust distrust;
     private final RecentPeak peak;
     private final EventCounter events;
     private final BiConsumer<Directory, Directory> whenChanged;
@@ -66,7 +68,7 @@ final class RegistryCache {
     /** @param whenChanged receives the directories before and after a change, on the loop */
     RegistryCache(
             InstanceIndex.Selection selection,
-            ClientSettings.Distrust distrust,
+            Distrust distrust,
             long nowNanos,
             EventCounter events,
             BiConsumer<Directory, Directory> whenChanged) {

@@ -6,10 +6,13 @@ import io.rollcall.client.internal.Supervisor;
 import io.rollcall.client.internal.http.RealEnvironment;
 import io.rollcall.client.internal.servers.Failover;
 import io.rollcall.client.internal.servers.ServerList;
+import io.rollcall.client.internal.settings.CallSettings;
+import io.rollcall.client.internal.transport.ClientEnvironment;
 import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.settings.Durations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +66,7 @@ public final class RegistryClient implements AutoCloseable {
     private RegistryClient(ClientSettings settings, ClientEnvironment environment) {
         this.settings = settings;
         this.environment = environment;
-        ClientSettings.Calls calls = settings.calls();
+        CallSettings calls = settings.calls();
         this.servers = new ServerList(settings.servers(), settings.zone(), calls.quarantine(), environment.random());
         this.renewals = new Supervisor(environment.loop());
         this.updates = new Supervisor(environment.loop());
@@ -273,7 +276,7 @@ public final class RegistryClient implements AutoCloseable {
      * @throws IllegalStateException if this client has no instance
      */
     public CompletionStage<Optional<RegisteredInstance>> readInstanceAsync(Duration limit) {
-        ClientSettings.requirePositive("limit", limit);
+        Durations.requirePositive("limit", limit);
         return stages.of(own.call(registrar -> registrar.read(limit)));
     }
 
@@ -373,7 +376,7 @@ public final class RegistryClient implements AutoCloseable {
     }
 
     private CompletableFuture<Drained> startDrain(Duration wait) {
-        ClientSettings.requirePositive("wait", wait);
+        Durations.requirePositive("wait", wait);
         return own.call(registrar -> registrar.drain(wait, settings.lookUp().interval()));
     }
 

@@ -2,6 +2,7 @@ package io.rollcall.client;
 
 import io.rollcall.client.internal.EventCounter;
 import io.rollcall.client.internal.servers.OpenWatch;
+import io.rollcall.client.internal.transport.WatchSignal;
 import io.rollcall.client.loop.Loop;
 
 /**

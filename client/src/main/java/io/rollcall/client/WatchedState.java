@@ -2,9 +2,10 @@ package io.rollcall.client;
 
 import io.rollcall.client.internal.directory.Extent;
 import io.rollcall.client.internal.directory.Outline;
-import io.rollcall.client.model.InstanceUpdate;
+import io.rollcall.client.internal.transport.WatchSignal;
 import io.rollcall.client.model.RegisteredInstance;
-import io.rollcall.client.model.Standing;
+import io.rollcall.client.model.internal.InstanceUpdate;
+import io.rollcall.client.model.internal.Standing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

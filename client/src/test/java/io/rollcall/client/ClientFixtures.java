@@ -1,15 +1,16 @@
 package io.rollcall.client;
 
 import io.rollcall.client.internal.directory.InstanceIndex;
+import io.rollcall.client.internal.transport.WatchSignal;
 import io.rollcall.client.model.ActionType;
-import io.rollcall.client.model.Application;
-import io.rollcall.client.model.Applications;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
-import io.rollcall.client.model.InstanceUpdate;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Registration;
-import io.rollcall.client.model.StatusCounts;
+import io.rollcall.client.model.internal.Application;
+import io.rollcall.client.model.internal.Applications;
+import io.rollcall.client.model.internal.InstanceUpdate;
+import io.rollcall.client.model.internal.StatusCounts;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.testkit.Instances;
 import java.io.ByteArrayOutputStream;

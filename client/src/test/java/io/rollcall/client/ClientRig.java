@@ -1,5 +1,6 @@
 package io.rollcall.client;
 
+import io.rollcall.client.internal.transport.ClientEnvironment;
 import io.rollcall.client.model.Instance;
 import io.rollcall.testkit.ManualLoop;
 import java.time.Duration;

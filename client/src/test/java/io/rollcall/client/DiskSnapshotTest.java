@@ -6,12 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.client.internal.directory.DiskSnapshot;
-import io.rollcall.client.model.Applications;
+import io.rollcall.client.internal.transport.RegistryReply;
 import io.rollcall.client.model.DataCenter;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.Links;
+import io.rollcall.client.model.internal.Applications;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

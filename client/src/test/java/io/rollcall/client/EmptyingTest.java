@@ -11,6 +11,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.rollcall.client.internal.directory.RecentPeak;
+import io.rollcall.client.internal.settings.Distrust;
+import io.rollcall.client.internal.transport.RegistryReply;
+import io.rollcall.client.internal.transport.RegistryRequest;
+import io.rollcall.client.internal.transport.WatchSignal;
 import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.RegisteredInstance;
@@ -186,17 +190,15 @@ class EmptyingTest {
         assertThat(off.client.application("ORDERS")).isEmpty();
         assertThat(off.client.freshness().stale()).isFalse();
 
-        ClientSettings.Distrust rule = new ClientSettings.Distrust(Duration.ofSeconds(10), Duration.ofSeconds(1), 15);
+        Distrust rule = new Distrust(Duration.ofSeconds(10), Duration.ofSeconds(1), 15);
         ClientRig other = watching(ClientSettings.builder().distrust(rule), TWENTY);
         send(other, gone(TWENTY, 0, 15));
         assertThat(other.client.application("ORDERS")).hasSize(5);
 
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> new ClientSettings.Distrust(Duration.ofSeconds(-1), Duration.ofSeconds(1), 0));
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> new ClientSettings.Distrust(Duration.ZERO, Duration.ZERO, 0));
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> new ClientSettings.Distrust(Duration.ZERO, Duration.ofSeconds(1), -1));
+                .isThrownBy(() -> new Distrust(Duration.ofSeconds(-1), Duration.ofSeconds(1), 0));
+        assertThatIllegalArgumentException().isThrownBy(() -> new Distrust(Duration.ZERO, Duration.ZERO, 0));
+        assertThatIllegalArgumentException().isThrownBy(() -> new Distrust(Duration.ZERO, Duration.ofSeconds(1), -1));
     }
 
     @Test

@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.client.internal.EventLoops;
+import io.rollcall.client.internal.transport.Interest;
+import io.rollcall.client.internal.transport.RegistryReply;
+import io.rollcall.client.internal.transport.RegistryRequest;
+import io.rollcall.client.internal.transport.WatchSignal;
 import io.rollcall.client.model.Instance;
-import io.rollcall.client.model.InstanceUpdate;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Vips;
+import io.rollcall.client.model.internal.InstanceUpdate;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Instances;
 import java.nio.file.Path;

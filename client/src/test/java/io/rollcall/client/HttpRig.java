@@ -3,6 +3,7 @@ package io.rollcall.client;
 import static io.rollcall.testkit.Eventually.PATIENCE;
 
 import io.rollcall.client.internal.http.RealEnvironment;
+import io.rollcall.client.internal.transport.ClientEnvironment;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.testkit.ManualLoop;
 import java.time.Duration;

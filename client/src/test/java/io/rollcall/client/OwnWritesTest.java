@@ -3,6 +3,8 @@ package io.rollcall.client;
 import static io.rollcall.testkit.Instances.up;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.internal.transport.RegistryReply;
+import io.rollcall.client.internal.transport.RegistryRequest;
 import io.rollcall.client.model.InstanceStatus;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

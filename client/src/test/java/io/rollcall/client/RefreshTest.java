@@ -8,9 +8,11 @@ import static io.rollcall.client.ClientFixtures.hash;
 import static io.rollcall.testkit.Instances.up;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.client.model.Applications;
+import io.rollcall.client.internal.transport.RegistryReply;
+import io.rollcall.client.internal.transport.RegistryRequest;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.internal.Applications;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;

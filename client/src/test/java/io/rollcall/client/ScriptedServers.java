@@ -2,8 +2,13 @@ package io.rollcall.client;
 
 import static io.rollcall.client.ClientFixtures.full;
 
+import io.rollcall.client.internal.transport.Interest;
+import io.rollcall.client.internal.transport.RegistryReply;
+import io.rollcall.client.internal.transport.RegistryRequest;
+import io.rollcall.client.internal.transport.RegistryTransport;
+import io.rollcall.client.internal.transport.WatchSignal;
 import io.rollcall.client.model.Instance;
-import io.rollcall.client.model.Standing;
+import io.rollcall.client.model.internal.Standing;
 import io.rollcall.testkit.ManualLoop;
 import java.time.Duration;
 import java.util.ArrayList;

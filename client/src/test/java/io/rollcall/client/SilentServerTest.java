@@ -4,6 +4,8 @@ import static io.rollcall.client.ClientFixtures.full;
 import static io.rollcall.testkit.Instances.up;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.internal.transport.RegistryReply;
+import io.rollcall.client.internal.transport.RegistryRequest;
 import io.rollcall.client.model.InstanceStatus;
 import java.time.Duration;
 import java.util.List;

@@ -1,15 +1,17 @@
 package io.rollcall.client;
 
 import static io.rollcall.client.ClientFixtures.snapshot;
-import static io.rollcall.client.model.Standing.CURRENT;
-import static io.rollcall.client.model.Standing.CUT_OFF;
-import static io.rollcall.client.model.Standing.OLD_ENTRIES;
+import static io.rollcall.client.model.internal.Standing.CURRENT;
+import static io.rollcall.client.model.internal.Standing.CUT_OFF;
+import static io.rollcall.client.model.internal.Standing.OLD_ENTRIES;
 import static io.rollcall.testkit.Instances.up;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.internal.transport.RegistryReply;
+import io.rollcall.client.internal.transport.WatchSignal;
 import io.rollcall.client.model.Instance;
-import io.rollcall.client.model.Standing;
+import io.rollcall.client.model.internal.Standing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

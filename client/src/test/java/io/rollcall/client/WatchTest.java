@@ -7,9 +7,12 @@ import static io.rollcall.client.ClientFixtures.snapshot;
 import static io.rollcall.testkit.Instances.up;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.internal.transport.RegistryReply;
+import io.rollcall.client.internal.transport.RegistryRequest;
+import io.rollcall.client.internal.transport.WatchSignal;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
-import io.rollcall.client.model.InstanceUpdate;
+import io.rollcall.client.model.internal.InstanceUpdate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,11 +1,11 @@
 package io.rollcall.spring;
 
-import io.rollcall.client.model.HostAndPort;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.Labels;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.Port;
 import io.rollcall.client.model.Vips;
+import io.rollcall.client.model.internal.HostAndPort;
 import io.rollcall.spring.monitoring.Actuator;
 import io.rollcall.spring.monitoring.WebServer;
 import io.rollcall.spring.settings.CurrentSettings;

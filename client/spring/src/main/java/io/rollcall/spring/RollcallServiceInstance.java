@@ -1,8 +1,8 @@
 package io.rollcall.spring;
 
 import io.rollcall.client.model.Destination;
-import io.rollcall.client.model.HostAndPort;
 import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.internal.HostAndPort;
 import java.net.URI;
 import java.util.Map;
 import org.springframework.cloud.client.ServiceInstance;

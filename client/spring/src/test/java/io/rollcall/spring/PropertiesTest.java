@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.rollcall.client.ClientSettings;
-import io.rollcall.client.LookUpScope;
+import io.rollcall.client.internal.settings.LoginFiles;
+import io.rollcall.client.internal.settings.LookUpScope;
 import io.rollcall.spring.eureka.EurekaSettings;
 import io.rollcall.spring.settings.Connection;
 import io.rollcall.spring.settings.CurrentSettings;
@@ -63,7 +63,7 @@ class PropertiesTest {
 
         environment.setProperty("spring.cloud.rollcall.certificates-file", "/etc/shop/tls.crt");
         assertThat(Connection.settings(properties().withoutSecrets()).build().login())
-                .isEqualTo(new ClientSettings.Login(
+                .isEqualTo(new LoginFiles(
                         Path.of("/etc/shop/token"), Path.of("/etc/shop/tls.key"), Path.of("/etc/shop/tls.crt")));
     }
 

@@ -1,5 +1,6 @@
 package io.rollcall.client.model;
 
+import io.rollcall.client.model.internal.HostAndPort;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

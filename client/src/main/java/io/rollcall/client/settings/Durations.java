@@ -57,4 +57,11 @@ public final class Durations {
         }
         return duration;
     }
+
+    /** Throws an {@link IllegalArgumentException} that names the value, unless it is more than zero. */
+    public static void requirePositive(String what, Duration duration) {
+        if (duration.isNegative() || duration.isZero()) {
+            throw new IllegalArgumentException(what + " " + duration + " is not more than zero");
+        }
+    }
 }

@@ -7,8 +7,8 @@ import static io.rollcall.testkit.Instances.up;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.ClientRig;
-import io.rollcall.client.RegistryReply;
-import io.rollcall.client.RegistryRequest;
+import io.rollcall.client.internal.transport.RegistryReply;
+import io.rollcall.client.internal.transport.RegistryRequest;
 import io.rollcall.client.model.Instance;
 import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -2,8 +2,8 @@ package io.rollcall.client.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.client.ClientEnvironment;
-import io.rollcall.client.RegistryTransport;
+import io.rollcall.client.internal.transport.ClientEnvironment;
+import io.rollcall.client.internal.transport.RegistryTransport;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.testkit.ManualLoop;
 import java.time.Duration;

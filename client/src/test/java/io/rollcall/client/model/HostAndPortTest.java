@@ -2,6 +2,7 @@ package io.rollcall.client.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.model.internal.HostAndPort;
 import java.net.InetAddress;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

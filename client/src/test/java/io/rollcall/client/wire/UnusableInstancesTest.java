@@ -3,8 +3,8 @@ package io.rollcall.client.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rollcall.client.model.Application;
-import io.rollcall.client.model.Applications;
+import io.rollcall.client.model.internal.Application;
+import io.rollcall.client.model.internal.Applications;
 import java.io.ByteArrayInputStream;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.rollcall.server.cluster;
 
-import io.rollcall.client.model.Standing;
+import io.rollcall.client.model.internal.Standing;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.peer.PeerLinks;
 import java.util.ArrayList;

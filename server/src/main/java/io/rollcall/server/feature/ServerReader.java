@@ -1,7 +1,7 @@
 package io.rollcall.server.feature;
 
 import io.rollcall.client.internal.net.OutgoingRequest;
-import io.rollcall.client.model.Application;
+import io.rollcall.client.model.internal.Application;
 import io.rollcall.client.wire.UnusableInstance;
 import java.net.URI;
 import java.util.List;

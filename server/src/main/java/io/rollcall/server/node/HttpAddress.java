@@ -1,6 +1,6 @@
 package io.rollcall.server.node;
 
-import io.rollcall.client.model.HostAndPort;
+import io.rollcall.client.model.internal.HostAndPort;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.config.Keys;

@@ -1,8 +1,8 @@
 package io.rollcall.server.platform;
 
-import io.rollcall.client.RegistryTransport;
 import io.rollcall.client.internal.net.BlockingHttp;
 import io.rollcall.client.internal.net.KnownHosts;
+import io.rollcall.client.internal.transport.RegistryTransport;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.raft.PersistentStore;
 import io.rollcall.replication.eureka.EurekaTransport;

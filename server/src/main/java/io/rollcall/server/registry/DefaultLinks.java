@@ -1,9 +1,9 @@
 package io.rollcall.server.registry;
 
 import io.rollcall.client.model.Destination;
-import io.rollcall.client.model.HostAndPort;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.Links;
+import io.rollcall.client.model.internal.HostAndPort;
 import java.util.Locale;
 import java.util.regex.Pattern;
 

@@ -1,7 +1,7 @@
 package io.rollcall.server.registry;
 
 import io.rollcall.client.loop.Loop;
-import io.rollcall.client.model.Standing;
+import io.rollcall.client.model.internal.Standing;
 import io.rollcall.client.settings.Settings;
 import io.rollcall.replication.record.DigestKey;
 import io.rollcall.replication.record.NodeId;

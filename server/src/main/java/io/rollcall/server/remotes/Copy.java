@@ -2,9 +2,9 @@ package io.rollcall.server.remotes;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.client.model.InstanceUpdate;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.model.internal.InstanceUpdate;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.server.registry.compose.Need;
 import io.rollcall.server.registry.compose.Origin;

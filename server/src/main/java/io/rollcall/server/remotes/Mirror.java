@@ -2,9 +2,9 @@ package io.rollcall.server.remotes;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.client.model.InstanceUpdate;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.model.internal.InstanceUpdate;
 import io.rollcall.server.cluster.RemoteReport;
 import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.config.Keys;

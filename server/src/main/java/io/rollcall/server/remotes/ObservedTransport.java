@@ -1,15 +1,15 @@
 package io.rollcall.server.remotes;
 
-import io.rollcall.client.Interest;
-import io.rollcall.client.RegistryReply;
-import io.rollcall.client.RegistryRequest;
-import io.rollcall.client.RegistryTransport;
 import io.rollcall.client.ServerAddress;
-import io.rollcall.client.WatchSignal;
+import io.rollcall.client.internal.transport.Interest;
+import io.rollcall.client.internal.transport.RegistryReply;
+import io.rollcall.client.internal.transport.RegistryRequest;
+import io.rollcall.client.internal.transport.RegistryTransport;
+import io.rollcall.client.internal.transport.WatchSignal;
 import io.rollcall.client.loop.Loop;
-import io.rollcall.client.model.InstanceUpdate;
 import io.rollcall.client.model.RegisteredInstance;
-import io.rollcall.client.model.Standing;
+import io.rollcall.client.model.internal.InstanceUpdate;
+import io.rollcall.client.model.internal.Standing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

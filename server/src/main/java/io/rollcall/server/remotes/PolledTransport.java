@@ -1,15 +1,15 @@
 package io.rollcall.server.remotes;
 
-import io.rollcall.client.RegistryReply;
-import io.rollcall.client.RegistryRequest;
-import io.rollcall.client.RegistryTransport;
 import io.rollcall.client.ServerAddress;
 import io.rollcall.client.internal.http.FailureListener;
 import io.rollcall.client.internal.http.HttpFailure;
 import io.rollcall.client.internal.net.BlockingHttp;
 import io.rollcall.client.internal.net.OpenAnswer;
 import io.rollcall.client.internal.net.OutgoingRequest;
-import io.rollcall.client.model.Applications;
+import io.rollcall.client.internal.transport.RegistryReply;
+import io.rollcall.client.internal.transport.RegistryRequest;
+import io.rollcall.client.internal.transport.RegistryTransport;
+import io.rollcall.client.model.internal.Applications;
 import io.rollcall.client.wire.GzipInput;
 import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.client.wire.TooLargeException;

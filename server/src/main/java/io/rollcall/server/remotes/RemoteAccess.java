@@ -1,14 +1,14 @@
 package io.rollcall.server.remotes;
 
 import io.rollcall.client.Backoff;
-import io.rollcall.client.ClientSettings;
-import io.rollcall.client.RegistryReply;
-import io.rollcall.client.RegistryTransport;
 import io.rollcall.client.ServerAddress;
 import io.rollcall.client.internal.http.FailureListener;
 import io.rollcall.client.internal.http.HttpFailure;
 import io.rollcall.client.internal.http.HttpTransport;
 import io.rollcall.client.internal.net.BlockingHttp;
+import io.rollcall.client.internal.settings.CallSettings;
+import io.rollcall.client.internal.transport.RegistryReply;
+import io.rollcall.client.internal.transport.RegistryTransport;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.tls.TlsFailure;
 import io.rollcall.client.tls.TokenFile;
@@ -49,7 +49,7 @@ record RemoteAccess(
         Supplier<Map<String, String>> headers) {
 
     /** A region that comes back must be seen within seconds, so the retries stay more frequent than those of a client. */
-    static final ClientSettings.Calls CALLS = new ClientSettings.Calls(
+    static final CallSettings CALLS = new CallSettings(
             Duration.ofSeconds(3),
             Duration.ofSeconds(8),
             Duration.ofSeconds(30),

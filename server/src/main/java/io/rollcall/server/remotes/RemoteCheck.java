@@ -1,9 +1,9 @@
 package io.rollcall.server.remotes;
 
-import io.rollcall.client.RegistryReply;
-import io.rollcall.client.RegistryRequest;
-import io.rollcall.client.RegistryTransport;
 import io.rollcall.client.ServerAddress;
+import io.rollcall.client.internal.transport.RegistryReply;
+import io.rollcall.client.internal.transport.RegistryRequest;
+import io.rollcall.client.internal.transport.RegistryTransport;
 import io.rollcall.server.feature.Finding;
 import io.rollcall.server.feature.ServerReader;
 import io.rollcall.server.platform.Environment;

@@ -1,16 +1,19 @@
 package io.rollcall.server.remotes;
 
-import io.rollcall.client.ClientEnvironment;
 import io.rollcall.client.ClientSettings;
 import io.rollcall.client.Directory;
 import io.rollcall.client.Freshness;
-import io.rollcall.client.LookUpScope;
 import io.rollcall.client.RegistryChange;
 import io.rollcall.client.RegistryClient;
-import io.rollcall.client.RegistryReply;
-import io.rollcall.client.RegistryTransport;
 import io.rollcall.client.ServerAddress;
 import io.rollcall.client.internal.http.HttpFailure;
+import io.rollcall.client.internal.settings.Distrust;
+import io.rollcall.client.internal.settings.LoginFiles;
+import io.rollcall.client.internal.settings.LookUpScope;
+import io.rollcall.client.internal.settings.LookUpSettings;
+import io.rollcall.client.internal.transport.ClientEnvironment;
+import io.rollcall.client.internal.transport.RegistryReply;
+import io.rollcall.client.internal.transport.RegistryTransport;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceStatus;
@@ -56,7 +59,7 @@ final class RemoteLink implements ObservedTransport.Observer {
     private static final int HEAP_PER_LIST_BYTE = 3;
 
     /** {@link Copy} has its own rule, which leaves out what the remote has borrowed. */
-    private static final ClientSettings.Distrust NO_DISTRUST = new ClientSettings.Distrust(Duration.ZERO, TICK, 0);
+    private static final Distrust NO_DISTRUST = new Distrust(Duration.ZERO, TICK, 0);
 
     private final RemoteAccess access;
     private final Limits limits;
@@ -143,11 +146,10 @@ final class RemoteLink implements ObservedTransport.Observer {
         if (closed || way == null) {
             return;
         }
-        var lookUp = new ClientSettings.LookUp(
+        var lookUp = new LookUpSettings(
                 true, limits.poll, false, true, NO_DISTRUST, null, maxListBytes(), LookUpScope.EVERYTHING);
         RegistryClient started = RegistryClient.start(
-                new ClientSettings(
-                        access.servers(), "", null, lookUp, RemoteAccess.CALLS, "", ClientSettings.Login.NONE),
+                new ClientSettings(access.servers(), "", null, lookUp, RemoteAccess.CALLS, "", LoginFiles.NONE),
                 new ClientEnvironment(
                         loop,
                         environment.wall(),

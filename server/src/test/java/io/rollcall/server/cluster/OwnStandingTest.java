@@ -4,7 +4,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.client.model.Standing;
+import io.rollcall.client.model.internal.Standing;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.node.VirtualNode;

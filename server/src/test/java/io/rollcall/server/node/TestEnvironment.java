@@ -1,7 +1,7 @@
 package io.rollcall.server.node;
 
-import io.rollcall.client.RegistryReply;
-import io.rollcall.client.RegistryTransport;
+import io.rollcall.client.internal.transport.RegistryReply;
+import io.rollcall.client.internal.transport.RegistryTransport;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.raft.PersistentStore;
 import io.rollcall.replication.eureka.EurekaItem;

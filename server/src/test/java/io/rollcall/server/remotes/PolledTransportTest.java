@@ -3,9 +3,9 @@ package io.rollcall.server.remotes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpHandler;
-import io.rollcall.client.RegistryReply;
-import io.rollcall.client.RegistryRequest;
-import io.rollcall.client.RegistryTransport;
+import io.rollcall.client.internal.transport.RegistryReply;
+import io.rollcall.client.internal.transport.RegistryRequest;
+import io.rollcall.client.internal.transport.RegistryTransport;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.PatientEnvironment;
 import io.rollcall.server.platform.Environment;

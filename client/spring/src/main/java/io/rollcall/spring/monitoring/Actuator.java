@@ -1,7 +1,7 @@
 package io.rollcall.spring.monitoring;
 
-import io.rollcall.client.model.HostAndPort;
 import io.rollcall.client.model.Links;
+import io.rollcall.client.model.internal.HostAndPort;
 import io.rollcall.spring.RollcallProperties;
 import java.util.HashMap;
 import java.util.Map;

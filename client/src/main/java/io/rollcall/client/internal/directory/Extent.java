@@ -1,6 +1,6 @@
 package io.rollcall.client.internal.directory;
 
-import io.rollcall.client.Interest;
+import io.rollcall.client.internal.transport.Interest;
 import io.rollcall.client.model.Instance;
 import java.util.Collection;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.rollcall.client.internal.directory;
 
-import io.rollcall.client.WatchSignal;
+import io.rollcall.client.internal.transport.WatchSignal;
 import java.util.Collections;
 import java.util.List;
 import java.util.NavigableSet;

@@ -2,6 +2,7 @@ package io.rollcall.client.internal.http;
 
 import io.rollcall.client.ClientSettings;
 import io.rollcall.client.ServerAddress;
+import io.rollcall.client.internal.settings.LoginFiles;
 import io.rollcall.client.tls.IdentityFiles;
 import io.rollcall.client.tls.TokenFile;
 import io.rollcall.client.tls.TrustedFile;
@@ -29,7 +30,7 @@ public record ClientAccess(
 
     /** Reads the files of the settings, or throws {@link IllegalArgumentException}. */
     static ClientAccess open(ClientSettings settings) {
-        ClientSettings.Login login = settings.login();
+        LoginFiles login = settings.login();
         Optional<TokenFile> token = open("token", login.tokenFile(), TokenFile::open);
         return new ClientAccess(
                 open("trust", settings.calls().trusted(), TrustedFile::open),

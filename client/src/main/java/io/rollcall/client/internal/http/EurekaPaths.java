@@ -1,10 +1,10 @@
 package io.rollcall.client.internal.http;
 
-import io.rollcall.client.RegistryReply;
-import io.rollcall.client.RegistryRequest;
-import io.rollcall.client.RegistryTransport.Answer;
 import io.rollcall.client.ServerAddress;
 import io.rollcall.client.internal.servers.Replies;
+import io.rollcall.client.internal.transport.RegistryReply;
+import io.rollcall.client.internal.transport.RegistryRequest;
+import io.rollcall.client.internal.transport.RegistryTransport.Answer;
 import java.net.URI;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

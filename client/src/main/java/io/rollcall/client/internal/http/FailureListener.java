@@ -1,6 +1,6 @@
 package io.rollcall.client.internal.http;
 
-import io.rollcall.client.RegistryReply;
+import io.rollcall.client.internal.transport.RegistryReply;
 
 /**
  * Receives the details of a failure, for which the public types {@code RegistryReply} and {@code WatchSignal} have no

@@ -1,11 +1,11 @@
 package io.rollcall.client.internal.http;
 
-import io.rollcall.client.Interest;
-import io.rollcall.client.RegistryReply;
-import io.rollcall.client.WatchSignal;
 import io.rollcall.client.internal.directory.Extent;
-import io.rollcall.client.model.Applications;
+import io.rollcall.client.internal.transport.Interest;
+import io.rollcall.client.internal.transport.RegistryReply;
+import io.rollcall.client.internal.transport.WatchSignal;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.internal.Applications;
 import io.rollcall.client.wire.EurekaJson;
 import java.io.InputStream;
 import java.util.HashSet;

@@ -1,22 +1,22 @@
 package io.rollcall.client.internal.http;
 
-import io.rollcall.client.ClientSettings;
-import io.rollcall.client.Interest;
-import io.rollcall.client.RegistryReply;
-import io.rollcall.client.RegistryRequest;
-import io.rollcall.client.RegistryTransport;
 import io.rollcall.client.ServerAddress;
-import io.rollcall.client.WatchSignal;
 import io.rollcall.client.internal.net.BlockingHttp;
 import io.rollcall.client.internal.net.OpenAnswer;
 import io.rollcall.client.internal.net.OutgoingRequest;
 import io.rollcall.client.internal.net.WholeAnswer;
+import io.rollcall.client.internal.settings.CallSettings;
+import io.rollcall.client.internal.transport.Interest;
+import io.rollcall.client.internal.transport.RegistryReply;
+import io.rollcall.client.internal.transport.RegistryRequest;
+import io.rollcall.client.internal.transport.RegistryTransport;
+import io.rollcall.client.internal.transport.WatchSignal;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.InvalidInstanceException;
-import io.rollcall.client.model.Standing;
+import io.rollcall.client.model.internal.Standing;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.GzipInput;
@@ -64,7 +64,7 @@ public final class HttpTransport implements RegistryTransport {
     private final BlockingHttp http;
     private final Executor executor;
     private final Loop loop;
-    private final ClientSettings.Calls calls;
+    private final CallSettings calls;
     private final long maxBodyBytes;
     private final String listQuery;
     private final Map<String, String> headers;
@@ -86,7 +86,7 @@ public final class HttpTransport implements RegistryTransport {
             BlockingHttp http,
             Executor executor,
             Loop loop,
-            ClientSettings.Calls calls,
+            CallSettings calls,
             long maxBodyBytes,
             String listQuery,
             Map<String, String> headers,

@@ -1,9 +1,9 @@
 package io.rollcall.client.internal.http;
 
-import io.rollcall.client.RegistryTransport;
-import io.rollcall.client.WatchSignal;
 import io.rollcall.client.internal.net.AnswerHead;
 import io.rollcall.client.internal.net.OpenAnswer;
+import io.rollcall.client.internal.transport.RegistryTransport;
+import io.rollcall.client.internal.transport.WatchSignal;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.wire.MalformedDocumentException;

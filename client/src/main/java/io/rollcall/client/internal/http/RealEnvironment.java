@@ -2,13 +2,14 @@ package io.rollcall.client.internal.http;
 
 import com.fasterxml.jackson.core.Version;
 import com.fasterxml.jackson.core.json.PackageVersion;
-import io.rollcall.client.ClientEnvironment;
 import io.rollcall.client.ClientSettings;
 import io.rollcall.client.ServerAddress;
 import io.rollcall.client.internal.EventLoops;
 import io.rollcall.client.internal.net.BlockingHttp;
 import io.rollcall.client.internal.net.ClientTls;
 import io.rollcall.client.internal.net.KnownHosts;
+import io.rollcall.client.internal.settings.CallSettings;
+import io.rollcall.client.internal.transport.ClientEnvironment;
 import io.rollcall.client.loop.ThreadLoop;
 import java.net.ProxySelector;
 import java.time.Duration;
@@ -102,7 +103,7 @@ public final class RealEnvironment {
     }
 
     private ClientEnvironment start(ClientSettings settings, ClientAccess access, Map<String, String> more) {
-        ClientSettings.Calls calls = settings.calls();
+        CallSettings calls = settings.calls();
         access.trusted().ifPresent(file -> file.watch(loop, io));
         BlockingHttp http = new BlockingHttp(
                 new BlockingHttp.Options(

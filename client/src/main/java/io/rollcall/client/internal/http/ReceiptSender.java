@@ -1,9 +1,9 @@
 package io.rollcall.client.internal.http;
 
-import io.rollcall.client.RegistryReply;
-import io.rollcall.client.RegistryTransport.Answer;
 import io.rollcall.client.ServerAddress;
-import io.rollcall.client.WatchSignal;
+import io.rollcall.client.internal.transport.RegistryReply;
+import io.rollcall.client.internal.transport.RegistryTransport.Answer;
+import io.rollcall.client.internal.transport.WatchSignal;
 import io.rollcall.client.loop.Loop;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.rollcall.client.internal.http;
 
-import io.rollcall.client.RegistryReply;
-import io.rollcall.client.RegistryTransport.Answer;
+import io.rollcall.client.internal.transport.RegistryReply;
+import io.rollcall.client.internal.transport.RegistryTransport.Answer;
 import io.rollcall.client.loop.Loop;
 import java.time.Duration;
 import java.util.concurrent.Executor;

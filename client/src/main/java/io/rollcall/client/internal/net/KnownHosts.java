@@ -1,7 +1,7 @@
 package io.rollcall.client.internal.net;
 
 import io.rollcall.client.log.SafeLog;
-import io.rollcall.client.model.HostAndPort;
+import io.rollcall.client.model.internal.HostAndPort;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;

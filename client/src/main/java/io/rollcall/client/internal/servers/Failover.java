@@ -1,12 +1,12 @@
 package io.rollcall.client.internal.servers;
 
-import io.rollcall.client.RegistryReply;
-import io.rollcall.client.RegistryRequest;
-import io.rollcall.client.RegistryTransport;
-import io.rollcall.client.RegistryTransport.Answer;
 import io.rollcall.client.ServerAddress;
 import io.rollcall.client.internal.EventCounter;
 import io.rollcall.client.internal.Supervisor;
+import io.rollcall.client.internal.transport.RegistryReply;
+import io.rollcall.client.internal.transport.RegistryRequest;
+import io.rollcall.client.internal.transport.RegistryTransport;
+import io.rollcall.client.internal.transport.RegistryTransport.Answer;
 import io.rollcall.client.log.SafeLog;
 import io.rollcall.client.loop.Loop;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.rollcall.client.internal.servers;
 
-import io.rollcall.client.RegistryReply;
-import io.rollcall.client.RegistryRequest;
-import io.rollcall.client.RegistryTransport.Answer;
 import io.rollcall.client.ServerAddress;
+import io.rollcall.client.internal.transport.RegistryReply;
+import io.rollcall.client.internal.transport.RegistryRequest;
+import io.rollcall.client.internal.transport.RegistryTransport.Answer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package io.rollcall.client.internal.servers;
 
-import io.rollcall.client.Interest;
-import io.rollcall.client.RegistryReply;
-import io.rollcall.client.RegistryTransport;
-import io.rollcall.client.RegistryTransport.Answer;
 import io.rollcall.client.ServerAddress;
 import io.rollcall.client.internal.Alarm;
 import io.rollcall.client.internal.Supervisor;
+import io.rollcall.client.internal.transport.Interest;
+import io.rollcall.client.internal.transport.RegistryReply;
+import io.rollcall.client.internal.transport.RegistryTransport;
+import io.rollcall.client.internal.transport.RegistryTransport.Answer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package io.rollcall.client.internal.servers;
 
-import io.rollcall.client.RegistryReply;
-import io.rollcall.client.RegistryRequest;
+import io.rollcall.client.internal.transport.RegistryReply;
+import io.rollcall.client.internal.transport.RegistryRequest;
 
 /** Classifies the replies of servers. */
 public final class Replies {

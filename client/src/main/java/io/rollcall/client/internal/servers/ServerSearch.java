@@ -1,13 +1,13 @@
 package io.rollcall.client.internal.servers;
 
 import io.rollcall.client.Backoff;
-import io.rollcall.client.ClientEnvironment;
-import io.rollcall.client.Interest;
 import io.rollcall.client.ServerAddress;
-import io.rollcall.client.WatchSignal;
 import io.rollcall.client.internal.Supervisor;
+import io.rollcall.client.internal.transport.ClientEnvironment;
+import io.rollcall.client.internal.transport.Interest;
+import io.rollcall.client.internal.transport.WatchSignal;
 import io.rollcall.client.loop.Loop;
-import io.rollcall.client.model.Standing;
+import io.rollcall.client.model.internal.Standing;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Iterator;

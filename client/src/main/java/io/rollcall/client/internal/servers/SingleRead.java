@@ -1,14 +1,14 @@
 package io.rollcall.client.internal.servers;
 
-import io.rollcall.client.Interest;
-import io.rollcall.client.RegistryReply;
-import io.rollcall.client.RegistryRequest;
-import io.rollcall.client.RegistryTransport;
-import io.rollcall.client.RegistryTransport.Answer;
 import io.rollcall.client.ServerAddress;
-import io.rollcall.client.WatchSignal;
 import io.rollcall.client.internal.Supervisor;
 import io.rollcall.client.internal.directory.Outline;
+import io.rollcall.client.internal.transport.Interest;
+import io.rollcall.client.internal.transport.RegistryReply;
+import io.rollcall.client.internal.transport.RegistryRequest;
+import io.rollcall.client.internal.transport.RegistryTransport;
+import io.rollcall.client.internal.transport.RegistryTransport.Answer;
+import io.rollcall.client.internal.transport.WatchSignal;
 import io.rollcall.client.model.RegisteredInstance;
 import java.time.Duration;
 import java.util.ArrayList;

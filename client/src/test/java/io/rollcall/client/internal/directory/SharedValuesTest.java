@@ -3,13 +3,13 @@ package io.rollcall.client.internal.directory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.Instance;
-import io.rollcall.client.model.InstanceUpdate;
 import io.rollcall.client.model.Labels;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.Port;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Registration;
 import io.rollcall.client.model.Vips;
+import io.rollcall.client.model.internal.InstanceUpdate;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

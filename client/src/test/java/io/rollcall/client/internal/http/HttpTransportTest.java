@@ -21,19 +21,20 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.ResponseDefinitionBuilder;
 import com.github.tomakehurst.wiremock.http.Fault;
-import io.rollcall.client.ClientEnvironment;
 import io.rollcall.client.ClientFixtures;
 import io.rollcall.client.ClientSettings;
 import io.rollcall.client.Directory;
 import io.rollcall.client.HttpRig;
-import io.rollcall.client.RegistryReply;
-import io.rollcall.client.RegistryRequest;
 import io.rollcall.client.ServerAddress;
 import io.rollcall.client.internal.net.BlockingHttp;
 import io.rollcall.client.internal.net.KnownHosts;
-import io.rollcall.client.model.Applications;
+import io.rollcall.client.internal.settings.CallSettings;
+import io.rollcall.client.internal.transport.ClientEnvironment;
+import io.rollcall.client.internal.transport.RegistryReply;
+import io.rollcall.client.internal.transport.RegistryRequest;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.internal.Applications;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Gzip;
@@ -349,7 +350,7 @@ class HttpTransportTest {
         CompletableFuture<RegistryReply> answer = new CompletableFuture<>();
         try (ServerSocket listening = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             listening.setSoTimeout((int) PATIENCE.toMillis());
-            ClientSettings.Calls calls = settings().build().calls();
+            CallSettings calls = settings().build().calls();
             new HttpTransport(
                             new BlockingHttp(
                                     new BlockingHttp.Options(PATIENCE, PATIENCE, Optional::empty, null),

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.client.Drained;
-import io.rollcall.client.WatchSignal;
+import io.rollcall.client.internal.transport.WatchSignal;
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.client.model.InstanceUpdate;
+import io.rollcall.client.model.internal.InstanceUpdate;
 import io.rollcall.client.wire.MalformedDocumentException;
 import java.time.Duration;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.rollcall.client.internal.net;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rollcall.client.model.HostAndPort;
+import io.rollcall.client.model.internal.HostAndPort;
 import io.rollcall.testkit.Eventually;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,7 +1,7 @@
 package io.rollcall.server.cli.demo;
 
-import io.rollcall.client.model.HostAndPort;
 import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.internal.HostAndPort;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.watch.CallerTable;

@@ -1,8 +1,8 @@
 package io.rollcall.server.cli.demo;
 
-import io.rollcall.client.model.HostAndPort;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.Port;
+import io.rollcall.client.model.internal.HostAndPort;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;

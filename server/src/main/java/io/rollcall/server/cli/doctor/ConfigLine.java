@@ -1,6 +1,6 @@
 package io.rollcall.server.cli.doctor;
 
-import io.rollcall.client.model.HostAndPort;
+import io.rollcall.client.model.internal.HostAndPort;
 import io.rollcall.raft.model.Member;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Key;

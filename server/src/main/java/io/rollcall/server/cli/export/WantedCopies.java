@@ -1,11 +1,11 @@
 package io.rollcall.server.cli.export;
 
-import io.rollcall.client.ClientEnvironment;
 import io.rollcall.client.ClientSettings;
 import io.rollcall.client.Directory;
 import io.rollcall.client.RegistryChange;
 import io.rollcall.client.RegistryClient;
 import io.rollcall.client.RegistryUnavailableException;
+import io.rollcall.client.internal.transport.ClientEnvironment;
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.RegisteredInstance;

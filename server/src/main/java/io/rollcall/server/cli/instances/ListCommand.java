@@ -3,7 +3,7 @@ package io.rollcall.server.cli.instances;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rollcall.client.model.Destination;
-import io.rollcall.client.model.HostAndPort;
+import io.rollcall.client.model.internal.HostAndPort;
 import io.rollcall.server.api.ApplicationDocument;
 import io.rollcall.server.api.Documents;
 import io.rollcall.server.api.ListedInstance;

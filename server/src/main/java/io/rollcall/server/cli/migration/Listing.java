@@ -1,9 +1,9 @@
 package io.rollcall.server.cli.migration;
 
-import io.rollcall.client.model.Application;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Registration;
+import io.rollcall.client.model.internal.Application;
 import io.rollcall.client.wire.UnusableInstance;
 import io.rollcall.server.feature.ServerReader;
 import io.rollcall.server.platform.logging.Words;

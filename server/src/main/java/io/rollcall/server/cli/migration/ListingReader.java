@@ -2,12 +2,12 @@ package io.rollcall.server.cli.migration;
 
 import io.rollcall.client.internal.http.HttpTransport;
 import io.rollcall.client.internal.net.OutgoingRequest;
-import io.rollcall.client.model.Application;
-import io.rollcall.client.model.Applications;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.model.internal.Application;
+import io.rollcall.client.model.internal.Applications;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.client.wire.UnusableInstance;

@@ -1,12 +1,12 @@
 package io.rollcall.server.cli.migration;
 
-import io.rollcall.client.model.Application;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Registration;
+import io.rollcall.client.model.internal.Application;
 import io.rollcall.server.protocol.nacos.mapping.InstanceMapping;
 import io.rollcall.server.protocol.nacos.mapping.ServiceName;
 import io.rollcall.server.protocol.nacos.servers.NacosReader;

@@ -1,6 +1,6 @@
 package io.rollcall.server.cli.migration;
 
-import io.rollcall.client.model.Application;
+import io.rollcall.client.model.internal.Application;
 import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.remote.RegistryAddress;

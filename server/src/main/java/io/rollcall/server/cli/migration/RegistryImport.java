@@ -1,11 +1,11 @@
 package io.rollcall.server.cli.migration;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.rollcall.client.model.HostAndPort;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.model.internal.HostAndPort;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.remote.RegistryAddress;

@@ -2,10 +2,10 @@ package io.rollcall.server.cli.register;
 
 import ch.qos.logback.classic.Level;
 import io.rollcall.client.ClientSettings;
-import io.rollcall.client.model.HostAndPort;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.Port;
+import io.rollcall.client.model.internal.HostAndPort;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.api.IdentityDocument;

@@ -1,8 +1,8 @@
 package io.rollcall.server.cli.register;
 
 import io.rollcall.client.RegistryClient;
-import io.rollcall.client.model.HostAndPort;
 import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.internal.HostAndPort;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.serve.NodeProcess;

@@ -1,13 +1,13 @@
 package io.rollcall.server.cli.remote;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.rollcall.client.ClientEnvironment;
 import io.rollcall.client.ClientSettings;
 import io.rollcall.client.RegistryClient;
 import io.rollcall.client.internal.http.ClientAccess;
 import io.rollcall.client.internal.http.HttpTransport;
 import io.rollcall.client.internal.http.RealEnvironment;
 import io.rollcall.client.internal.net.OutgoingRequest;
+import io.rollcall.client.internal.transport.ClientEnvironment;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.api.Documents;

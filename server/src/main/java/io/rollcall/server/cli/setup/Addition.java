@@ -1,6 +1,6 @@
 package io.rollcall.server.cli.setup;
 
-import io.rollcall.client.model.HostAndPort;
+import io.rollcall.client.model.internal.HostAndPort;
 import io.rollcall.raft.model.Member;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.platform.config.InvalidConfigException;

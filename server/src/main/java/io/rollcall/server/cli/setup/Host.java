@@ -1,6 +1,6 @@
 package io.rollcall.server.cli.setup;
 
-import io.rollcall.client.model.HostAndPort;
+import io.rollcall.client.model.internal.HostAndPort;
 import java.net.IDN;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

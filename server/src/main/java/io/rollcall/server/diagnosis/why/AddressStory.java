@@ -1,8 +1,8 @@
 package io.rollcall.server.diagnosis.why;
 
 import io.rollcall.client.model.Destination;
-import io.rollcall.client.model.HostAndPort;
 import io.rollcall.client.model.Port;
+import io.rollcall.client.model.internal.HostAndPort;
 import io.rollcall.server.api.AddressesDocument.Source;
 import io.rollcall.server.api.HistoryDocument;
 import io.rollcall.server.platform.config.checks.CheckSpec;

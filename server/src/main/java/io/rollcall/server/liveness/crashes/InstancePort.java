@@ -1,7 +1,7 @@
 package io.rollcall.server.liveness.crashes;
 
 import io.rollcall.client.model.Destination;
-import io.rollcall.client.model.HostAndPort;
+import io.rollcall.client.model.internal.HostAndPort;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.server.platform.network.IpLiteral;
 import io.rollcall.server.platform.network.PortConnector;

@@ -1,8 +1,8 @@
 package io.rollcall.server.maintenance.hosts;
 
 import io.rollcall.client.model.Destination;
-import io.rollcall.client.model.HostAndPort;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.internal.HostAndPort;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;

@@ -1,8 +1,8 @@
 package io.rollcall.server.maintenance.rounds;
 
-import io.rollcall.client.model.HostAndPort;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.internal.HostAndPort;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.status.StatusRules;

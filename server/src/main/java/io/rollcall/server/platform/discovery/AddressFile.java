@@ -2,7 +2,7 @@ package io.rollcall.server.platform.discovery;
 
 import io.rollcall.client.internal.net.KnownHosts;
 import io.rollcall.client.loop.Loop;
-import io.rollcall.client.model.HostAndPort;
+import io.rollcall.client.model.internal.HostAndPort;
 import io.rollcall.server.platform.files.DataFolder;
 import io.rollcall.server.platform.files.TextFile;
 import io.rollcall.server.platform.files.UnsavedFiles;

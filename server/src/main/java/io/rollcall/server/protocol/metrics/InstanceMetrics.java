@@ -1,7 +1,7 @@
 package io.rollcall.server.protocol.metrics;
 
 import io.rollcall.client.model.InstanceStatus;
-import io.rollcall.client.model.StatusCounts;
+import io.rollcall.client.model.internal.StatusCounts;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.measurement.Metric;
 import io.rollcall.server.platform.measurement.MetricGroup;

@@ -1,6 +1,6 @@
 package io.rollcall.server.protocol.metrics;
 
-import io.rollcall.client.model.Standing;
+import io.rollcall.client.model.internal.Standing;
 import io.rollcall.server.cluster.OwnStanding;
 import io.rollcall.server.platform.measurement.Metric;
 import io.rollcall.server.platform.measurement.MetricGroup;

@@ -2,8 +2,8 @@ package io.rollcall.server.protocol.v1;
 
 import static io.rollcall.client.internal.http.HttpTransport.CONFIRMS_HEADER;
 
-import io.rollcall.client.Interest;
-import io.rollcall.client.model.Standing;
+import io.rollcall.client.internal.transport.Interest;
+import io.rollcall.client.model.internal.Standing;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.api.http.AcceptedTypes;
 import io.rollcall.server.api.http.HttpCallers;

@@ -1,7 +1,7 @@
 package io.rollcall.server.registry.compose;
 
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.client.model.StatusCounts;
+import io.rollcall.client.model.internal.StatusCounts;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.config.Fallbacks;
 import io.rollcall.server.registry.compose.Borrowing.Choice;

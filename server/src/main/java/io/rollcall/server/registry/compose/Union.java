@@ -1,6 +1,6 @@
 package io.rollcall.server.registry.compose;
 
-import io.rollcall.client.model.StatusCounts;
+import io.rollcall.client.model.internal.StatusCounts;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.registry.compose.Duplicates.Member;
 import io.rollcall.server.registry.view.ApplicationChange;

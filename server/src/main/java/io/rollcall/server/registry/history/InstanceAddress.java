@@ -2,9 +2,9 @@ package io.rollcall.server.registry.history;
 
 import com.fasterxml.jackson.core.JsonParser;
 import io.rollcall.client.model.Destination;
-import io.rollcall.client.model.HostAndPort;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.Port;
+import io.rollcall.client.model.internal.HostAndPort;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.Json;

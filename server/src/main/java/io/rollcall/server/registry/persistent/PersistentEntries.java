@@ -5,7 +5,7 @@ import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
-import io.rollcall.client.model.StatusCounts;
+import io.rollcall.client.model.internal.StatusCounts;
 import io.rollcall.raft.PersistentStore;
 import io.rollcall.raft.entry.Applied;
 import io.rollcall.raft.entry.AppliedListener;

@@ -1,7 +1,7 @@
 package io.rollcall.server.registry.read;
 
-import io.rollcall.client.model.StatusCounts;
 import io.rollcall.client.model.Vips;
+import io.rollcall.client.model.internal.StatusCounts;
 import io.rollcall.server.registry.view.ApplicationIndex;
 import io.rollcall.server.registry.view.ApplicationView;
 import io.rollcall.server.registry.view.Block;

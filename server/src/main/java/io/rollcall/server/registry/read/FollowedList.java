@@ -1,7 +1,7 @@
 package io.rollcall.server.registry.read;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import io.rollcall.client.Interest;
+import io.rollcall.client.internal.transport.Interest;
 import io.rollcall.client.model.Vips;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.client.wire.Json;

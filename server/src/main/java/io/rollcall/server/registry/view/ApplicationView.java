@@ -1,7 +1,7 @@
 package io.rollcall.server.registry.view;
 
 import io.rollcall.client.model.InstanceStatus;
-import io.rollcall.client.model.StatusCounts;
+import io.rollcall.client.model.internal.StatusCounts;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import java.util.ArrayList;

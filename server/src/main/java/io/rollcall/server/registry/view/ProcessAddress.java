@@ -1,8 +1,8 @@
 package io.rollcall.server.registry.view;
 
 import io.rollcall.client.model.Destination;
-import io.rollcall.client.model.HostAndPort;
 import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.internal.HostAndPort;
 import io.rollcall.replication.replica.state.LiveInstance;
 import java.net.InetAddress;
 import java.util.ArrayList;

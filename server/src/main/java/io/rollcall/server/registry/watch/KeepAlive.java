@@ -1,6 +1,6 @@
 package io.rollcall.server.registry.watch;
 
-import io.rollcall.client.model.Standing;
+import io.rollcall.client.model.internal.Standing;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.rollcall.server.registry.watch;
 
-import io.rollcall.client.model.Standing;
+import io.rollcall.client.model.internal.Standing;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.server.registry.format.Pieces;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package io.rollcall.server.registry.watch;
 
 import io.rollcall.client.loop.Loop;
-import io.rollcall.client.model.Standing;
+import io.rollcall.client.model.internal.Standing;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.config.Config;

@@ -1,6 +1,6 @@
 package io.rollcall.server.registry.watch;
 
-import io.rollcall.client.Interest;
+import io.rollcall.client.internal.transport.Interest;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.memory.PinnedList;

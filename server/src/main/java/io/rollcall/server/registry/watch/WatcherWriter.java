@@ -1,7 +1,7 @@
 package io.rollcall.server.registry.watch;
 
 import io.rollcall.client.loop.Loop;
-import io.rollcall.client.model.Standing;
+import io.rollcall.client.model.internal.Standing;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.measurement.LimitHits;
 import io.rollcall.server.platform.measurement.TimeHistogram;

@@ -1,10 +1,10 @@
 package io.rollcall.server.remotes.kubernetes;
 
-import io.rollcall.client.model.HostAndPort;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Registration;
+import io.rollcall.client.model.internal.HostAndPort;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -1,11 +1,11 @@
 package io.rollcall.server.remotes.kubernetes;
 
-import io.rollcall.client.model.Application;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Registration;
+import io.rollcall.client.model.internal.Application;
 import io.rollcall.server.registry.compose.Termination;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,11 +1,11 @@
 package io.rollcall.server.remotes.kubernetes;
 
-import io.rollcall.client.RegistryReply;
-import io.rollcall.client.RegistryRequest;
 import io.rollcall.client.ServerAddress;
-import io.rollcall.client.model.Application;
-import io.rollcall.client.model.Applications;
-import io.rollcall.client.model.StatusCounts;
+import io.rollcall.client.internal.transport.RegistryReply;
+import io.rollcall.client.internal.transport.RegistryRequest;
+import io.rollcall.client.model.internal.Application;
+import io.rollcall.client.model.internal.Applications;
+import io.rollcall.client.model.internal.StatusCounts;
 import io.rollcall.server.feature.ServerReader;
 import java.time.Duration;
 import java.util.HashMap;

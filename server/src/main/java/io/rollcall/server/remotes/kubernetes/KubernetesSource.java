@@ -1,6 +1,6 @@
 package io.rollcall.server.remotes.kubernetes;
 
-import io.rollcall.client.model.HostAndPort;
+import io.rollcall.client.model.internal.HostAndPort;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.rollcall.server.remotes.kubernetes;
 
-import io.rollcall.client.model.Application;
+import io.rollcall.client.model.internal.Application;
 import io.rollcall.client.wire.UnusableInstance;
 import io.rollcall.server.registry.compose.ServiceNote;
 import java.util.List;

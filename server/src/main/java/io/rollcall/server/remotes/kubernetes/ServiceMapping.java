@@ -1,12 +1,12 @@
 package io.rollcall.server.remotes.kubernetes;
 
-import io.rollcall.client.model.Application;
 import io.rollcall.client.model.Destination;
-import io.rollcall.client.model.HostAndPort;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.model.Port;
+import io.rollcall.client.model.internal.Application;
+import io.rollcall.client.model.internal.HostAndPort;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.TooLargeException;
 import io.rollcall.client.wire.UnusableInstance;

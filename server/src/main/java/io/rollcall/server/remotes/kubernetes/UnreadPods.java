@@ -1,12 +1,12 @@
 package io.rollcall.server.remotes.kubernetes;
 
-import io.rollcall.client.model.Application;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
-import io.rollcall.client.model.InstanceUpdate;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Registration;
+import io.rollcall.client.model.internal.Application;
+import io.rollcall.client.model.internal.InstanceUpdate;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.registry.compose.LastReading;
 import io.rollcall.server.registry.compose.RemoteNamespace;

@@ -1,13 +1,13 @@
 package io.rollcall.server.cli.migration;
 
 import io.rollcall.client.model.ActionType;
-import io.rollcall.client.model.Application;
-import io.rollcall.client.model.Applications;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Port;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Registration;
+import io.rollcall.client.model.internal.Application;
+import io.rollcall.client.model.internal.Applications;
 import io.rollcall.client.wire.EurekaJson;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

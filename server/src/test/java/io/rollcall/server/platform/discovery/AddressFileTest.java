@@ -4,7 +4,7 @@ import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.internal.net.KnownHosts;
-import io.rollcall.client.model.HostAndPort;
+import io.rollcall.client.model.internal.HostAndPort;
 import io.rollcall.server.platform.files.UnsavedFiles;
 import io.rollcall.server.platform.logging.CapturedLog;
 import io.rollcall.testkit.ManualLoop;

@@ -3,11 +3,11 @@ package io.rollcall.server.protocol.v1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.rollcall.client.ClientEnvironment;
 import io.rollcall.client.ClientSettings;
 import io.rollcall.client.RegistryClient;
-import io.rollcall.client.RegistryReply;
-import io.rollcall.client.RegistryTransport;
+import io.rollcall.client.internal.transport.ClientEnvironment;
+import io.rollcall.client.internal.transport.RegistryReply;
+import io.rollcall.client.internal.transport.RegistryTransport;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.client.model.ActionType;
-import io.rollcall.client.model.Applications;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.model.internal.Applications;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.Fallbacks;

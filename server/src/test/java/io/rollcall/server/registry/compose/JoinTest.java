@@ -6,12 +6,12 @@ import static io.rollcall.client.model.InstanceStatus.UP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rollcall.client.model.Applications;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.Port;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Vips;
+import io.rollcall.client.model.internal.Applications;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;

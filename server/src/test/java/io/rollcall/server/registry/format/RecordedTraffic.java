@@ -1,7 +1,7 @@
 package io.rollcall.server.registry.format;
 
-import io.rollcall.client.model.Application;
 import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.model.internal.Application;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -3,13 +3,13 @@ package io.rollcall.server.registry.format;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.ActionType;
-import io.rollcall.client.model.Application;
 import io.rollcall.client.model.DataCenter;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.Port;
 import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.model.internal.Application;
 import io.rollcall.client.wire.EurekaJson;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;

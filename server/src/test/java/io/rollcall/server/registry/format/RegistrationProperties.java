@@ -1,8 +1,8 @@
 package io.rollcall.server.registry.format;
 
-import io.rollcall.client.model.Application;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.model.internal.Application;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.client.wire.MalformedDocumentException;
 import java.util.List;

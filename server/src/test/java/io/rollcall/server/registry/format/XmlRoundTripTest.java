@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rollcall.client.model.Application;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.model.Port;
 import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.model.internal.Application;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.testkit.Instances;
 import io.rollcall.testkit.random.Repetitions;

@@ -5,7 +5,7 @@ import static io.rollcall.server.registry.view.ViewFixtures.shown;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceStatus;
-import io.rollcall.client.model.StatusCounts;
+import io.rollcall.client.model.internal.StatusCounts;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.testkit.random.Repetitions;
 import java.util.ArrayList;

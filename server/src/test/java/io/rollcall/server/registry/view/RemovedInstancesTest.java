@@ -7,10 +7,10 @@ import static io.rollcall.server.registry.view.ViewFixtures.hash;
 import static io.rollcall.server.registry.view.ViewFixtures.shown;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.client.model.Applications;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.model.internal.Applications;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;

@@ -3,15 +3,15 @@ package io.rollcall.server.registry.view;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.rollcall.client.model.ActionType;
-import io.rollcall.client.model.Application;
-import io.rollcall.client.model.Applications;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.Port;
 import io.rollcall.client.model.RegisteredInstance;
-import io.rollcall.client.model.StatusCounts;
+import io.rollcall.client.model.internal.Application;
+import io.rollcall.client.model.internal.Applications;
+import io.rollcall.client.model.internal.StatusCounts;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.replication.lease.Lease;

@@ -2,7 +2,7 @@ package io.rollcall.server.registry.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.client.Interest;
+import io.rollcall.client.internal.transport.Interest;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.Vips;

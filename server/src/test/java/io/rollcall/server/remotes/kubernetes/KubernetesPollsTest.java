@@ -7,11 +7,11 @@ import static io.rollcall.server.remotes.kubernetes.MockApiServer.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rollcall.client.RegistryReply;
-import io.rollcall.client.RegistryRequest;
 import io.rollcall.client.ServerAddress;
 import io.rollcall.client.internal.net.OutgoingRequest;
-import io.rollcall.client.model.Applications;
+import io.rollcall.client.internal.transport.RegistryReply;
+import io.rollcall.client.internal.transport.RegistryRequest;
+import io.rollcall.client.model.internal.Applications;
 import io.rollcall.server.feature.ServerReader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package io.rollcall.server.remotes.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.client.model.Application;
 import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.internal.Application;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.conformance.guides.Guide;

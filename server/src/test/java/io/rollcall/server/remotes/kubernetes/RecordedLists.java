@@ -1,9 +1,9 @@
 package io.rollcall.server.remotes.kubernetes;
 
-import io.rollcall.client.model.Application;
 import io.rollcall.client.model.Destination;
-import io.rollcall.client.model.HostAndPort;
 import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.internal.Application;
+import io.rollcall.client.model.internal.HostAndPort;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;

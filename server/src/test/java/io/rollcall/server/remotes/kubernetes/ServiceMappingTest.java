@@ -7,10 +7,10 @@ import static io.rollcall.server.remotes.kubernetes.MockApiServer.slice;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.rollcall.client.model.Application;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.Links;
 import io.rollcall.client.model.Port;
+import io.rollcall.client.model.internal.Application;
 import io.rollcall.client.wire.TooLargeException;
 import io.rollcall.server.feature.ServerReader;
 import io.rollcall.server.registry.compose.ServiceNote;

@@ -1,6 +1,6 @@
 package io.rollcall.server.protocol.nacos.grpc;
 
-import io.rollcall.client.model.Standing;
+import io.rollcall.client.model.internal.Standing;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.server.cluster.OwnStanding;

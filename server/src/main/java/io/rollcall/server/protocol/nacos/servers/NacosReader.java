@@ -1,10 +1,10 @@
 package io.rollcall.server.protocol.nacos.servers;
 
-import io.rollcall.client.model.Application;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Registration;
+import io.rollcall.client.model.internal.Application;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.client.wire.UnusableInstance;

@@ -2,7 +2,7 @@ package io.rollcall.server.protocol.v1.page;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.InstanceStatus;
-import io.rollcall.client.model.StatusCounts;
+import io.rollcall.client.model.internal.StatusCounts;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.replica.state.ReplicationCounters;

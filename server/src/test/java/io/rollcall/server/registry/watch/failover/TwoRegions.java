@@ -1,6 +1,6 @@
 package io.rollcall.server.registry.watch.failover;
 
-import io.rollcall.client.Interest;
+import io.rollcall.client.internal.transport.Interest;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.RegisteredInstance;

@@ -1,4 +1,4 @@
-package io.rollcall.client;
+package io.rollcall.client.internal.transport;
 
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.Vips;

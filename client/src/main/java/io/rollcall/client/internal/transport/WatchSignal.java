@@ -1,8 +1,8 @@
-package io.rollcall.client;
+package io.rollcall.client.internal.transport;
 
-import io.rollcall.client.model.InstanceUpdate;
 import io.rollcall.client.model.RegisteredInstance;
-import io.rollcall.client.model.Standing;
+import io.rollcall.client.model.internal.InstanceUpdate;
+import io.rollcall.client.model.internal.Standing;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,8 @@
-package io.rollcall.client;
+package io.rollcall.client.internal.transport;
 
-import io.rollcall.client.model.Applications;
+import io.rollcall.client.Drained;
 import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.model.internal.Applications;
 import java.util.List;
 
 /** The outcome of a {@link RegistryRequest}. */

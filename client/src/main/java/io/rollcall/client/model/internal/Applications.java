@@ -1,5 +1,6 @@
-package io.rollcall.client.model;
+package io.rollcall.client.model.internal;
 
+import io.rollcall.client.model.RegisteredInstance;
 import java.util.List;
 import java.util.stream.Stream;
 

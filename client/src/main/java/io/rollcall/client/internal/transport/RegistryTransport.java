@@ -1,6 +1,7 @@
-package io.rollcall.client;
+package io.rollcall.client.internal.transport;
 
-import io.rollcall.client.model.Standing;
+import io.rollcall.client.ServerAddress;
+import io.rollcall.client.model.internal.Standing;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

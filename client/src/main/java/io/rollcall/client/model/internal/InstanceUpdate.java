@@ -1,4 +1,7 @@
-package io.rollcall.client.model;
+package io.rollcall.client.model.internal;
+
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.RegisteredInstance;
 
 /** A change of one instance, as a watch of the registry reports it. */
 public sealed interface InstanceUpdate {

@@ -1,5 +1,6 @@
-package io.rollcall.client;
+package io.rollcall.client.internal.settings;
 
+import io.rollcall.client.internal.transport.Interest;
 import io.rollcall.client.wire.Excerpt;
 import java.time.Duration;
 import java.util.List;
@@ -18,7 +19,7 @@ public record LookUpScope(List<String> applications, @Nullable Duration firstLoo
     /** A client without a name that follows all applications. */
     public static final LookUpScope EVERYTHING = new LookUpScope(List.of(), null, "");
 
-    static final Duration USUAL_WAIT = Duration.ofSeconds(2);
+    public static final Duration USUAL_WAIT = Duration.ofSeconds(2);
 
     public LookUpScope {
         applications = applications.stream()
@@ -36,13 +37,13 @@ public record LookUpScope(List<String> applications, @Nullable Duration firstLoo
         }
     }
 
-    static boolean isName(String name) {
+    public static boolean isName(String name) {
         return !name.isBlank()
                 && name.indexOf(',') < 0
                 && name.toUpperCase(Locale.ROOT).length() <= Interest.LONGEST_NAME;
     }
 
-    boolean isEverything() {
+    public boolean isEverything() {
         return applications.isEmpty() && firstLookUp == null;
     }
 }

@@ -1,5 +1,6 @@
-package io.rollcall.client.model;
+package io.rollcall.client.model.internal;
 
+import io.rollcall.client.model.InstanceStatus;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;

@@ -1,5 +1,6 @@
-package io.rollcall.client;
+package io.rollcall.client.internal.transport;
 
+import io.rollcall.client.RegistryClient;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;

@@ -1,5 +1,6 @@
-package io.rollcall.client;
+package io.rollcall.client.internal.transport;
 
+import io.rollcall.client.RegistryClient;
 import io.rollcall.client.loop.Loop;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;

@@ -1,4 +1,4 @@
-package io.rollcall.client.model;
+package io.rollcall.client.model.internal;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
