@@ -17,7 +17,8 @@ class ConformanceTableTest {
             ReplicatedRequestsTest.class,
             SentBatchesTest.class,
             PeerOutcomesTest.class,
-            ItemAnswersTest.class);
+            EurekaPeerConflictTest.class,
+            FailedItemsTest.class);
 
     @Test
     void the_table_has_a_row_for_each_test_that_eureka_fails_and_no_other() throws IOException {

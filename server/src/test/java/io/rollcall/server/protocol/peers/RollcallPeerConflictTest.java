@@ -32,9 +32,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A client renews at node n, whose forwarded renewal gets each possible answer from the instance's home. */
+/** A client renews at node n. WireMock plays the instance's home, and answers the forwarded renewal with 404, 409 or a fault. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class ForwardedRenewalsTest {
+class RollcallPeerConflictTest {
     private static final String FORWARD = PeerHeaders.BASE + "forward";
 
     @AutoClose

@@ -9,9 +9,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests how the target reacts to the old server's answer to one item. */
-@ConformanceKit(value = "5. What an answer to one item brings about", sending = true)
-class ItemAnswersTest extends KitFixture {
+/** WireMock plays a Eureka server that answers a heartbeat with 404 (register again) or 409 (take my newer copy). */
+@ConformanceKit(value = "5. Conflicts: 404 and 409", sending = true)
+class EurekaPeerConflictTest extends KitFixture {
 
     /**
      * Renews the instance, lets the peer answer 409 with {@code entity}, and waits until the target has processed that
@@ -155,59 +155,5 @@ class ItemAnswersTest extends KitFixture {
 
         awaitNote("newer");
         peer.awaitActions(other, Action.REGISTER, Action.HEARTBEAT, Action.REGISTER);
-    }
-
-    // ---- other answers are only logged -------------------------------------------------------------
-
-    @ParameterizedTest(name = "{0}")
-    @ValueSource(ints = {404, 500})
-    void a_registration_that_failed_is_not_repeated_and_the_next_heartbeat_repairs_it(int status) {
-        peer.answersNext(Action.REGISTER, shop, status);
-        target.register(shop);
-        peer.awaitAllSentBy(target);
-        peer.awaitActions(shop, Action.REGISTER);
-
-        target.renew(shop);
-
-        peer.awaitActions(shop, Action.REGISTER, Action.HEARTBEAT, Action.REGISTER);
-        assertThat(peer.holds(shop)).isTrue();
-    }
-
-    @Test
-    void a_heartbeat_that_failed_is_not_repeated() {
-        registeredOnBothSides(shop);
-        peer.answersNext(Action.HEARTBEAT, shop, 500);
-
-        target.renew(shop);
-        peer.awaitAllSentBy(target);
-
-        peer.awaitActions(shop, Action.REGISTER, Action.HEARTBEAT);
-    }
-
-    @ParameterizedTest(name = "{0}")
-    @ValueSource(ints = {404, 500})
-    void a_cancel_that_failed_is_not_repeated(int status) {
-        registeredOnBothSides(shop);
-        peer.answersNext(Action.CANCEL, shop, status);
-
-        target.cancel(shop);
-        peer.awaitAllSentBy(target);
-
-        peer.awaitActions(shop, Action.REGISTER, Action.CANCEL);
-    }
-
-    @ParameterizedTest(name = "{0}")
-    @ValueSource(ints = {404, 500})
-    void a_status_update_that_failed_is_not_repeated_and_the_next_heartbeat_carries_it(int status) {
-        registeredOnBothSides(shop);
-        peer.answersNext(Action.STATUS_UPDATE, shop, status);
-        target.setStatus(shop, "OUT_OF_SERVICE");
-        peer.awaitAllSentBy(target);
-        peer.awaitActions(shop, Action.REGISTER, Action.STATUS_UPDATE);
-
-        target.renew(shop);
-
-        Item heartbeat = peer.awaitLast(Action.HEARTBEAT, shop);
-        assertThat(heartbeat.json().path("overriddenStatus").asText()).isEqualTo("OUT_OF_SERVICE");
     }
 }
