@@ -53,6 +53,7 @@ final class PeerRequestHandler {
 
     byte[] answer(PeerRequest.Kind kind, byte[] request) throws MalformedMessageException {
         FromPeer<PeerRequest> from = PeerCodec.decodeRequest(kind, request);
+        replica.holds().met(from.release());
         PeerAnswer answer = replica.fenced()
                 .<PeerAnswer>map(PeerAnswer.Declined::new)
                 .orElseGet(() -> answer(kind, from.sender(), from.message()));

@@ -71,7 +71,7 @@ public record Reconciler(ReplicaState state, Coverage coverage, RecordMerger mer
 
     private static Listed listed(RegistryRecord record) {
         if (record instanceof InstanceRecord instance) {
-            return new Listed.OfInstance(instance.key(), instance.version(), instance.dot());
+            return new Listed.OfInstance(instance.key(), instance.version(), instance.dot(), instance.hold());
         }
         OverrideRecord override = (OverrideRecord) record;
         return new Listed.OfOverride(override.key(), override.status(), override.stamp(), override.dot());
@@ -131,7 +131,7 @@ public record Reconciler(ReplicaState state, Coverage coverage, RecordMerger mer
 
     /** Whether a peer covers a write. A writer that is retired here is retired everywhere, or soon will be. */
     private boolean isCovered(Vector theirs, RegistryRecord mine) {
-        return theirs.covers(mine.dot()) || coverage.isRetired(mine.dot().writer());
+        return coverage.isCovered(mine, dot -> theirs.covers(dot) || coverage.isRetired(dot.writer()));
     }
 
     /** Whether the peer had this live record, and holds an older tombstone in its place. */
@@ -173,7 +173,7 @@ public record Reconciler(ReplicaState state, Coverage coverage, RecordMerger mer
     /** Returns a negative number if the peer's record is newer. */
     private static int order(RegistryRecord mine, Listed other) {
         if (mine instanceof InstanceRecord instance && other instanceof Listed.OfInstance theirs) {
-            return InstanceRecord.order(instance.version(), instance.dot(), theirs.version(), theirs.dot());
+            return instance.compareTo(theirs.version(), theirs.hold(), theirs.dot());
         }
         Listed.OfOverride theirs = (Listed.OfOverride) other;
         return OverrideRecord.ORDER.compare(

@@ -87,6 +87,13 @@ public final class HeldKeys extends AbstractSet<InstanceKey> {
                         before.applications().stream().filter(name -> !byApplication.containsKey(name)));
     }
 
+    /** The keys that only one of the two sets has. */
+    public Stream<InstanceKey> differing(HeldKeys other) {
+        return changedSince(other)
+                .flatMap(name -> Stream.concat(keysOf(name).stream(), other.keysOf(name).stream()))
+                .filter(key -> contains(key) != other.contains(key));
+    }
+
     private List<InstanceKey> keysOf(String application) {
         return byApplication.getOrDefault(application, List.of());
     }

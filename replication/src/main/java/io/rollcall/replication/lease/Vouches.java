@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentSkipListMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records which homes are alive, and when each last vouched for its instances. Each node numbers its rounds of
@@ -31,6 +33,8 @@ public final class Vouches {
 
     private record LastBeat(long beat, long at) {}
 
+    private record Pending(long seq, long beat, long at) {}
+
     private static final class Home {
         /** Whether only the name is known, so that another node's knowledge replaces the times here. */
         private boolean guessed = true;
@@ -46,11 +50,8 @@ public final class Vouches {
 
         private long aliveAt;
         private volatile long vouchedAt;
-        /** The oldest vouch whose writes are not all merged yet: the home's seq, its beat, and the arrival time. */
-        private long pendingSeq;
-
-        private long pendingBeat;
-        private long pendingAt;
+        /** The oldest vouch whose writes are not all merged yet. */
+        private @Nullable Pending pending;
 
         Home(long now) {
             aliveAt = now;
@@ -118,21 +119,19 @@ public final class Vouches {
         if (seq <= reached) {
             known.shown = beat;
             known.vouchedAt = now;
-            known.pendingAt = 0;
-        } else if (known.pendingAt == 0) {
-            known.pendingSeq = seq;
-            known.pendingBeat = beat;
-            known.pendingAt = now;
+            known.pending = null;
+        } else if (known.pending == null) {
+            known.pending = new Pending(seq, beat, now);
         }
     }
 
     /** Completes a pending vouch once this node has merged the home's writes up to it. */
     public void reached(NodeId home, long seq) {
         Home known = homes.get(home);
-        if (known != null && known.pendingAt != 0 && seq >= known.pendingSeq) {
-            known.shown = Math.max(known.shown, known.pendingBeat);
-            known.vouchedAt = Math.max(known.vouchedAt, known.pendingAt);
-            known.pendingAt = 0;
+        if (known != null && known.pending != null && seq >= known.pending.seq) {
+            known.shown = Math.max(known.shown, known.pending.beat);
+            known.vouchedAt = Math.max(known.vouchedAt, known.pending.at);
+            known.pending = null;
         }
     }
 
@@ -142,6 +141,11 @@ public final class Vouches {
         return known == null ? 0 : known.shown;
     }
 
+    public boolean knows(NodeId home) {
+        return homes.containsKey(home);
+    }
+
+    /** An unknown home counts as having vouched at the beginning of the clock, which no lease reaches back to. */
     public long vouchedAt(NodeId home) {
         Home known = homes.get(home);
         return known == null ? 0 : known.vouchedAt;
@@ -159,12 +163,12 @@ public final class Vouches {
     }
 
     /**
-     * When a beat last showed that the given node was alive; 0 if that node is known only from records or from a copy
+     * When a beat last showed that the given node was alive; empty if that node is known only from records or from a copy
      * of the registry.
      */
-    public long heardAt(NodeId home) {
+    public OptionalLong heardAt(NodeId home) {
         Home known = homes.get(home);
-        return known == null || known.guessed ? 0 : known.aliveAt;
+        return known == null || known.guessed ? OptionalLong.empty() : OptionalLong.of(known.aliveAt);
     }
 
     public boolean isAlive(NodeId home, long now, Duration limit) {

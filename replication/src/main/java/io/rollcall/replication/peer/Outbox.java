@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
@@ -53,8 +54,8 @@ public final class Outbox {
     private long sending;
     private long offered;
     private boolean busy;
-    /** Time of the first failed batch since the peer last took one, 0 if it took the last batch. */
-    private long stuckSince;
+    /** Time of the first failed batch since the peer last took one; empty if it took the last batch. */
+    private OptionalLong stuckSince = OptionalLong.empty();
     /** Whether the outbox was dropped since the peer last took a batch. */
     private boolean dropped;
     /** The last write that the peer must pull because the outbox was dropped, 0 if there is none. */
@@ -191,7 +192,8 @@ public final class Outbox {
 
     private OutboxItem.Write onTheWire(Write write) {
         return write.sameContent() && write.record() instanceof InstanceRecord record && !inFull.contains(record.key())
-                ? new OutboxItem.Write.ByHash(record.key(), record.version(), record.dot(), record.process())
+                ? new OutboxItem.Write.ByHash(
+                        record.key(), record.version(), record.dot(), record.process(), record.hold())
                 : new OutboxItem.Write.Whole(write.record());
     }
 
@@ -209,7 +211,7 @@ public final class Outbox {
     /** Records that the peer has taken the batch in flight, and reports when each of its writes was accepted. */
     void arrived(LongConsumer acceptedAt) {
         inFlight.values().forEach(write -> acceptedAt.accept(write.acceptedAt()));
-        stuckSince = 0;
+        stuckSince = OptionalLong.empty();
         dropped = false;
         if (busy) {
             sent = Math.max(sent, sending);
@@ -222,7 +224,7 @@ public final class Outbox {
 
     /** Puts the batch back: it may not have arrived. Returns for how many nanoseconds the peer has taken nothing. */
     long failed(long now) {
-        stuckSince = stuckSince == 0 ? now : stuckSince;
+        stuckSince = OptionalLong.of(stuckSince.orElse(now));
         TreeMap<Long, Write> back = inFlight;
         land();
         summary = null;
@@ -231,7 +233,7 @@ public final class Outbox {
             Write newer = later == null ? null : waiting.remove(later);
             waiting.put(seq, newer == null ? write : write.replacedBy(newer));
         });
-        return now - stuckSince;
+        return now - stuckSince.getAsLong();
     }
 
     /** Returns true once after a drop, until the peer takes a batch again: only the first drop is logged. */

@@ -34,7 +34,7 @@ public final class PeerLink {
     /** Whether a connection was refused since the last answer. */
     private boolean refused;
 
-    private long lastDigest;
+    private Optional<Long> lastDigest = Optional.empty();
     private String digestResult = "";
 
     PeerLink(PeerAddress address, int outboxBound) {
@@ -166,7 +166,7 @@ public final class PeerLink {
     }
 
     public void digestEnded(String result, long now) {
-        lastDigest = now;
+        lastDigest = Optional.of(now);
         digestResult = result;
     }
 
@@ -183,7 +183,7 @@ public final class PeerLink {
                 life,
                 outbox.queued(),
                 outbox.backlog(merged, now),
-                lastDigest == 0 ? Optional.empty() : Optional.of(Duration.ofNanos(now - lastDigest)),
+                lastDigest.map(at -> Duration.ofNanos(now - at)),
                 digestResult,
                 Map.copyOf(traffic));
     }

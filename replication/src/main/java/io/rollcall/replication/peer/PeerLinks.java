@@ -263,6 +263,7 @@ public final class PeerLinks {
 
     private void answered(PeerLink link, FromPeer<PeerAnswer> answer) {
         NodeId sender = answer.sender();
+        replica.holds().met(answer.release());
         if (link.answered(sender, answer.release())) {
             log.info("{} at {} answers again", sender, link.address);
         }

@@ -28,10 +28,11 @@ public final class DigestTable implements RecordTable.Observer {
     private static final int BLOCK = 64;
 
     private final MessageDigest sha = Sha256.newDigest();
-    private final ByteBuffer fixed = ByteBuffer.allocate(2 * BLOCK);
+    private final ByteBuffer fixed = ByteBuffer.allocate(3 * BLOCK);
     private final long[] sums = new long[Bucket.COUNT];
     private DigestKey key;
     private long root;
+    private boolean coversHolds = true;
 
     public DigestTable(DigestKey key) {
         this.key = key;
@@ -59,6 +60,14 @@ public final class DigestTable implements RecordTable.Observer {
         stored.forEach(record -> add(record, 1));
     }
 
+    /** The sums of release 8 cover no holds, so a node beside it must leave them out too. */
+    public void coverHolds(boolean covers, RecordTable table) {
+        if (covers != coversHolds) {
+            coversHolds = covers;
+            rekey(key, table.all());
+        }
+    }
+
     public DigestKey key() {
         return key;
     }
@@ -82,6 +91,10 @@ public final class DigestTable implements RecordTable.Observer {
             Version version = instance.version();
             fixed.put(INSTANCE);
             putVersion(version);
+            if (coversHolds && !instance.hold().equals(HoldState.NONE)) {
+                fixed.putLong(instance.hold().number())
+                        .putInt(instance.hold().conclusion().name().hashCode());
+            }
             last = version.home().name().getBytes(StandardCharsets.UTF_8);
         } else {
             OverrideRecord override = (OverrideRecord) record;

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param dot the write that created this record
  * @param process the start of the process that has registered, in milliseconds by its own clock; 0 if unknown. Compare
  *     it only by {@link ProcessMatch}. It is no part of versions and digests, because release 8 drops it
+ * @param hold whether a live instance seems dead
  */
 public record InstanceRecord(
         InstanceKey key,
@@ -20,7 +21,8 @@ public record InstanceRecord(
         @Nullable EncodedInstance encoded,
         @Nullable TombstoneReason reason,
         Dot dot,
-        long process)
+        long process,
+        HoldState hold)
         implements RegistryRecord {
 
     public InstanceRecord {
@@ -34,6 +36,17 @@ public record InstanceRecord(
         }
     }
 
+    /** Creates a record without a hold. */
+    public InstanceRecord(
+            InstanceKey key,
+            Version version,
+            @Nullable EncodedInstance encoded,
+            @Nullable TombstoneReason reason,
+            Dot dot,
+            long process) {
+        this(key, version, encoded, reason, dot, process, HoldState.NONE);
+    }
+
     /** Creates the record of an unknown process. */
     public InstanceRecord(
             InstanceKey key,
@@ -42,6 +55,22 @@ public record InstanceRecord(
             @Nullable TombstoneReason reason,
             Dot dot) {
         this(key, version, encoded, reason, dot, ProcessMatch.NO_PROCESS);
+    }
+
+    /** Returns the same version with another hold, as a further write. */
+    public InstanceRecord withHold(HoldState next, Dot write) {
+        HoldState kept = new HoldState(next.number(), next.reason(), next.isPortOpen(), next.conclusion(), origin());
+        return new InstanceRecord(key, version, encoded, reason, write, process, kept);
+    }
+
+    /** The write that created this version. */
+    public Dot origin() {
+        return hold.origin() == null ? dot : hold.origin();
+    }
+
+    /** Whether this record is only a write of the hold of {@code before}. */
+    public boolean changesOnlyHoldOf(@Nullable RegistryRecord before) {
+        return hold.origin() != null && before instanceof InstanceRecord other && version.equals(other.version);
     }
 
     @Override
@@ -66,16 +95,17 @@ public record InstanceRecord(
         return version.cancelled() && millis < version.life();
     }
 
-    /** The version decides, then the dot: of two simultaneous tombstones, all nodes must keep the same one. */
+    /** The version decides, then the hold, then the dot: of two simultaneous tombstones, all nodes must keep the same one. */
     @Override
     public boolean isNewerThan(RegistryRecord other) {
         InstanceRecord that = (InstanceRecord) other;
-        return order(version, dot, that.version, that.dot) > 0;
+        return compareTo(that.version, that.hold, that.dot) > 0;
     }
 
-    /** Compares two records of which only version and dot are known. */
-    public static int order(Version version, Dot dot, Version otherVersion, Dot otherDot) {
-        int byVersion = version.compareTo(otherVersion);
-        return byVersion != 0 ? byVersion : dot.compareTo(otherDot);
+    /** Compares this record with one of which only these fields are known. */
+    public int compareTo(Version otherVersion, HoldState otherHold, Dot otherDot) {
+        int order = version.compareTo(otherVersion);
+        order = order != 0 ? order : HoldState.ORDER.compare(hold, otherHold);
+        return order != 0 ? order : dot.compareTo(otherDot);
     }
 }

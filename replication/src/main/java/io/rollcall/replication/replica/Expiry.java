@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -53,7 +52,7 @@ public final class Expiry {
         synchronized (replica) {
             long now = parts.state.now();
             long due = Math.min(parts.preservation.dueAt(), parts.visibility.dueAt());
-            return due <= now || parts.expiry.isGrowing()
+            return due <= now || parts.expiry.isGrowing() || replica.holds().hasWork()
                     ? Duration.ZERO
                     : Duration.ofNanos(Math.min(due - now, LONGEST_SLEEP.toNanos()));
         }
@@ -61,6 +60,7 @@ public final class Expiry {
 
     private void removeExpired() {
         parts.preservation.evict();
+        replica.holds().tick();
         parts.visibility.tick();
         parts.expiry.collectTombstones(parts.admission);
         // A starting node must draw no conclusions from its last list, which may be outdated.
@@ -88,11 +88,6 @@ public final class Expiry {
         synchronized (replica) {
             parts.preservation.evictEarly(key);
         }
-    }
-
-    /** Makes the peers ask these homes for their held instances, even if no lease has expired. Takes no lock. */
-    public void announceHoldsOf(Set<NodeId> homes) {
-        parts.preservation.announceHoldsOf(homes);
     }
 
     /**

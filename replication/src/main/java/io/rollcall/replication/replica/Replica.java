@@ -53,6 +53,7 @@ public final class Replica {
     private final LockedReplica snapshot;
     private final LastList lastList;
     private final Peering peering;
+    private final HoldRecords holds;
     private final Expiry expiry;
     private final EntryKeys entryKeys;
 
@@ -88,6 +89,7 @@ public final class Replica {
         leaseReport = new LeaseReport(state, parts.holds);
         snapshot = new LockedReplica(state, parts.coverage);
         peering = new Peering(this, parts);
+        holds = new HoldRecords(this, parts);
         expiry = new Expiry(this, parts);
         entryKeys = new EntryKeys(this, parts);
         lastList = new LastList(this, parts);
@@ -109,6 +111,10 @@ public final class Replica {
 
     public Expiry expiry() {
         return expiry;
+    }
+
+    public HoldRecords holds() {
+        return holds;
     }
 
     public EntryKeys entryKeys() {

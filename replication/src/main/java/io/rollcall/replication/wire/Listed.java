@@ -3,6 +3,7 @@ package io.rollcall.replication.wire;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.replication.record.Dot;
+import io.rollcall.replication.record.HoldState;
 import io.rollcall.replication.record.Version;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,7 @@ public sealed interface Listed {
         InstanceKey key = in.key();
         Listed listed;
         if (form == RecordLayout.INSTANCE) {
-            listed = new OfInstance(key, in.version(), in.dot());
+            listed = new OfInstance(key, in.version(), in.dot(), HoldLayout.read(in));
         } else if (form == RecordLayout.OVERRIDE) {
             listed = new OfOverride(key, in.statusOrNull(), in.counted("stamp"), in.dot());
         } else {
@@ -35,10 +36,12 @@ public sealed interface Listed {
         return listed;
     }
 
-    record OfInstance(InstanceKey key, Version version, Dot dot) implements Listed {
+    record OfInstance(InstanceKey key, Version version, Dot dot, HoldState hold) implements Listed {
         @Override
         public void write(MessageWriter out) throws IOException {
-            out.open(RecordLayout.INSTANCE).instance(key, version, dot).end();
+            out.open(RecordLayout.INSTANCE).instance(key, version, dot);
+            HoldLayout.write(hold, out);
+            out.end();
         }
 
         @Override

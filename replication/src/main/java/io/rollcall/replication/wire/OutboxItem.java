@@ -2,6 +2,7 @@ package io.rollcall.replication.wire;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.record.Dot;
+import io.rollcall.replication.record.HoldState;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.RegistryRecord;
 import io.rollcall.replication.record.Version;
@@ -63,7 +64,7 @@ public sealed interface OutboxItem {
             in.open("write");
             long form = in.number("form of a write");
             Write write = form == RecordLayout.BY_HASH
-                    ? new ByHash(in.key(), in.version(), in.dot(), RecordLayout.readProcess(in))
+                    ? new ByHash(in.key(), in.version(), in.dot(), RecordLayout.readProcess(in), HoldLayout.read(in))
                     : new Whole(RecordLayout.read(form, in));
             in.end("write");
             return write;
@@ -85,11 +86,12 @@ public sealed interface OutboxItem {
          * A live instance whose content the receiver should already have. The version contains the hash of that
          * content. A take-over of a dead node's instances therefore does not send their contents again.
          */
-        record ByHash(InstanceKey key, Version version, Dot dot, long process) implements Write {
+        record ByHash(InstanceKey key, Version version, Dot dot, long process, HoldState hold) implements Write {
             @Override
             public void write(MessageWriter out) throws IOException {
                 out.open(RecordLayout.BY_HASH).instance(key, version, dot);
-                RecordLayout.writeProcess(process, out).end();
+                HoldLayout.write(hold, RecordLayout.writeProcess(process, out));
+                out.end();
             }
         }
     }

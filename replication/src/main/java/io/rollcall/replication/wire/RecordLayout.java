@@ -6,6 +6,7 @@ import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.replication.record.Dot;
+import io.rollcall.replication.record.HoldState;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.OverrideRecord;
@@ -41,7 +42,11 @@ final class RecordLayout {
                         .number("renewalSeconds", encoded.lease().renewalSeconds())
                         .number("durationSeconds", encoded.lease().durationSeconds());
             }
-            writeProcess(instance.process(), out).end();
+            writeProcess(instance.process(), out);
+            if (encoded != null) {
+                HoldLayout.write(instance.hold(), out);
+            }
+            out.end();
         }
     }
 
@@ -79,9 +84,10 @@ final class RecordLayout {
         InstanceStatus status = in.status();
         LeaseTerms lease = new LeaseTerms(in.positive("seconds between renewals"), in.positive("seconds of a lease"));
         long process = readProcess(in);
+        HoldState hold = HoldLayout.read(in);
         try {
             return new InstanceRecord(
-                    key, version, statement(key, version, members, status, lease), null, dot, process);
+                    key, version, statement(key, version, members, status, lease), null, dot, process, hold);
         } catch (IllegalArgumentException invalid) {
             throw new UnreadableStatementException(key, dot.writer(), String.valueOf(invalid.getMessage()));
         }

@@ -8,5 +8,8 @@ public final class Releases {
     /** A node refuses peers of earlier releases. */
     public static final int OLDEST_PEER = CURRENT - 1;
 
+    /** The first release whose records have holds. */
+    public static final int WITH_HOLDS = 9;
+
     private Releases() {}
 }

@@ -93,7 +93,7 @@ final class PlantedFaults {
                                 "merge-takes-equal-versions",
                                 "of two records with equal versions, the last to arrive wins",
                                 "InstanceRecord.java",
-                                "return order(version, dot, that.version, that.dot) > 0;",
+                                "return compareTo(that.version, that.hold, that.dot) > 0;",
                                 "return version.compareTo(that.version) >= 0;")
                         .in(Bias.BURIED_APART),
                 Mutant.of(
@@ -311,12 +311,12 @@ final class PlantedFaults {
                                 "|| copied")
                         .also(
                                 "Reconciler.java",
-                                "return theirs.covers(mine.dot()) || coverage.isRetired(mine.dot().writer());",
-                                "return theirs.covers(mine.dot());")
+                                "theirs.covers(dot) || coverage.isRetired(dot.writer())",
+                                "theirs.covers(dot)")
                         .also(
                                 "PeerStreams.java",
-                                "return part.upTo().covers(ours.dot()) || (retired != null && writer.incarnation() <= retired);",
-                                "return part.upTo().covers(ours.dot());")
+                                "return part.upTo().covers(dot) || (retired != null && writer.incarnation() <= retired);",
+                                "return part.upTo().covers(dot);")
                         .in(Bias.FORGOTTEN)
                         .without(
                                 "AntiEntropy.java",
@@ -409,8 +409,8 @@ final class PlantedFaults {
                                 "silent-home-hidden",
                                 "instances of a silent home go after their lease, though their clients wait",
                                 "SilentHomes.java",
-                                "return known != null && known.silence == Silence.HELD ? limitOf(home) : 0;",
-                                "return 0;")
+                                "return known != null && known.silence == Silence.HELD;",
+                                "return false;")
                         .in(Bias.SILENT),
                 Mutant.of(
                                 "silent-home-held-for-ever",

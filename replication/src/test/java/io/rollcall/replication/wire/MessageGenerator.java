@@ -10,6 +10,8 @@ import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.record.DigestKey;
 import io.rollcall.replication.record.Dot;
+import io.rollcall.replication.record.HoldReason;
+import io.rollcall.replication.record.HoldState;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.OverrideRecord;
@@ -121,7 +123,18 @@ public final class MessageGenerator {
             return new InstanceRecord(key, version(reason, number()), null, reason, dot(), natural());
         }
         EncodedInstance encoded = statement(key);
-        return new InstanceRecord(key, version(null, encoded.contentHash()), encoded, null, dot(), natural());
+        return new InstanceRecord(key, version(null, encoded.contentHash()), encoded, null, dot(), natural(), hold());
+    }
+
+    private HoldState hold() {
+        return random.nextBoolean()
+                ? HoldState.NONE
+                : new HoldState(
+                        counted(),
+                        random.nextBoolean() ? null : any(List.of(HoldReason.values())),
+                        random.nextBoolean(),
+                        any(List.of(HoldState.Conclusion.values())),
+                        random.nextBoolean() ? null : dot());
     }
 
     private @Nullable InstanceStatus statusOrNone() {
@@ -159,7 +172,7 @@ public final class MessageGenerator {
     private OutboxItem.Write write() {
         return random.nextBoolean()
                 ? new OutboxItem.Write.Whole(record())
-                : new OutboxItem.Write.ByHash(key(), version(), dot(), natural());
+                : new OutboxItem.Write.ByHash(key(), version(), dot(), natural(), hold());
     }
 
     private OutboxItem item() {
@@ -176,7 +189,7 @@ public final class MessageGenerator {
 
     private Listed listed() {
         return random.nextBoolean()
-                ? new Listed.OfInstance(key(), version(), dot())
+                ? new Listed.OfInstance(key(), version(), dot(), hold())
                 : new Listed.OfOverride(key(), statusOrNone(), counted(), dot());
     }
 

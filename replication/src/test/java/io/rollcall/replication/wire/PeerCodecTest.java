@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.record.DigestKey;
 import io.rollcall.replication.record.Dot;
+import io.rollcall.replication.record.HoldState;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.Vector;
 import io.rollcall.replication.record.Version;
@@ -72,7 +73,8 @@ class PeerCodecTest {
                     generator.random().nextLong(),
                     home);
             InstanceKey key = new InstanceKey("ORDERS", "host-" + i + ".example.internal:orders:8080");
-            writes.add(new OutboxItem.Write.ByHash(key, version, new Dot(home, 1_000_000 + i), 1_800_000_000_000L + i));
+            writes.add(new OutboxItem.Write.ByHash(
+                    key, version, new Dot(home, 1_000_000 + i), 1_800_000_000_000L + i, HoldState.NONE));
         }
         PeerRequest takeover = new PeerRequest.Batch(List.of(new OutboxItem.Push(1_000_000, 1_001_000, writes)));
         assertThat(PeerCodec.encode(home, takeover)).hasSizeLessThan(120 * writes.size());

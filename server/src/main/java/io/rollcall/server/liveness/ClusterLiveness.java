@@ -44,15 +44,14 @@ public final class ClusterLiveness implements AutoCloseable {
         ClientRequests requests = new ClientRequests(core.replica(), core.budget(), environment::nanos);
         core.replica().onInstanceEvent(requests);
         core.registry().onRequest(requests);
-        holds = new ClusterHolds(core, config, environment, peers, standing::isCutOff, file);
+        holds = new ClusterHolds(core, config, environment, standing::isCutOff, file);
         crashes = new CrashDetector(
                 config, environment, core.replica(), requests, core.registry().history(), core.reader()::holds, pauses);
         eviction = new Eviction(core, holds, standing, peers);
     }
 
-    /** Call this before the node listens, because a starting peer asks only once. */
+    /** Call this before the node listens. */
     public void answerPeers() {
-        holds.answerPeers();
         eviction.answerPeers();
     }
 

@@ -1,19 +1,18 @@
 package io.rollcall.server.liveness;
 
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
-import io.rollcall.replication.lease.HeldKeys;
+import io.rollcall.replication.record.HoldReason;
+import io.rollcall.replication.record.HoldState;
+import io.rollcall.replication.record.HoldState.Conclusion;
+import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.Expiry;
+import io.rollcall.replication.replica.HoldRecords;
 import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.server.liveness.HeldReports.Contact;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.registry.RegistryCore;
 import io.rollcall.server.registry.holds.HoldEvidence;
-import io.rollcall.server.registry.holds.HoldReason;
-import io.rollcall.server.registry.holds.PortFindings;
-import io.rollcall.server.registry.holds.SkipWait;
 import io.rollcall.server.registry.read.OwnInstances;
 import java.time.Duration;
 import java.util.HashMap;
@@ -24,15 +23,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes which instances are held: those that their home reports as held, and those that stay listed although their
- * home is silent or has stopped. While a home cannot report, its instances keep their holds until they move to another
- * home. An update examines only the applications for which something has changed. Guarded by {@link ClusterHolds}, except
- * for {@link #note} and {@link #hasWork}.
+ * Computes which instances are held: those whose record says so, and those that stay listed although their home is silent or
+ * has stopped. An update examines only the applications for which something has changed. Guarded by {@link ClusterHolds},
+ * except for {@link #note} and {@link #hasWork}.
  */
 final class HoldTracker {
     /** Limits {@link #noted} to a few MiB. If more applications change, the next update examines all applications. */
@@ -40,54 +36,39 @@ final class HoldTracker {
 
     private final RegistryCore core;
     private final Expiry expiry;
-    private final HeldReports reports;
+    private final HoldRecords records;
 
-    /** The applications whose instances have changed since the last update. */
-    private final Set<StoredName> noted = ConcurrentHashMap.newKeySet();
+    /** The applications whose instances have changed since the last update, and whether any of those has a hold. */
+    private final Map<StoredName, Boolean> noted = new ConcurrentHashMap<>();
 
-    private final AtomicBoolean lacksNotes = new AtomicBoolean();
-
-    /** The applications for which this node holds every UP instance whose home it is. */
-    private final Set<StoredName> heldWhole = new HashSet<>();
+    private final AtomicBoolean lacksNotes = new AtomicBoolean(true);
 
     /** For each application, when its next instance becomes held because of a silent home, by the loop's clock. */
     private final Map<StoredName, Long> dueAt = new HashMap<>();
 
     private final Map<StoredName, HoldEvidence> evidence = new HashMap<>();
-    /** Has each instance of {@link #evidence}, by application and id. */
-    private final Map<StoredName, Map<String, HeldProcess>> processes = new HashMap<>();
-
-    /** The holds that peers or the file know, and the keys in them that no update has found listed yet. */
-    private List<KnownHolds> inherited = List.of();
-
-    private Set<InstanceKey> unlisted = new HashSet<>();
-    private Map<StoredName, Map<String, SkipWait>> inheritedWaits = new HashMap<>();
-    private HeldKeys expired = HeldKeys.NONE;
-    private PortFindings findings = PortFindings.NONE;
-
-    /** The keys of {@link #expired} and {@link #findings}. */
-    private HeldKeys here = HeldKeys.NONE;
-
-    private Map<NodeId, HeldReport> byHome = Map.of();
-    private Map<NodeId, Long> silences = Map.of();
+    private volatile Homes homes = new Homes(Set.of(), Map.of(), false);
     private volatile boolean isTracking;
 
-    /** The home and the {@code lastDirtyTimestamp} that an instance had when its hold began. */
-    private record HeldProcess(NodeId home, long dirty) {}
+    /** The state of the homes, on which each hold may depend. */
+    private record Homes(Set<NodeId> heard, Map<NodeId, Long> silences, boolean isBesideOldRelease) {}
 
-    HoldTracker(RegistryCore core, HeldReports reports) {
+    HoldTracker(RegistryCore core) {
         this.core = core;
         this.expiry = core.replica().expiry();
-        this.reports = reports;
+        this.records = core.replica().holds();
     }
 
-    /** Must be called after each change of an instance or of its home. It does not block. */
-    void note(InstanceKey key) {
+    /** Must be called after each change of an instance, its home or its hold. Returns whether its record has a hold. */
+    boolean note(InstanceKey key) {
+        InstanceRecord record = records.live(key);
+        boolean hasHold = record != null && !record.hold().isClear();
         if (noted.size() < MAX_NOTED) {
-            noted.add(StoredName.of(key));
+            noted.merge(StoredName.of(key), hasHold, Boolean::logicalOr);
         } else {
             lacksNotes.set(true);
         }
+        return hasHold;
     }
 
     /** Whether an update could find any change. */
@@ -95,150 +76,98 @@ final class HoldTracker {
         return isTracking
                 || !noted.isEmpty()
                 || lacksNotes.get()
-                || !expiry.heldHere().isEmpty()
+                || homes.isBesideOldRelease != records.isBesideOldRelease()
                 || !expiry.silences().isEmpty();
     }
 
-    /** Each instance of these sources gets its hold once, at the first update that finds it listed. */
-    void inherit(List<KnownHolds> sources) {
-        inherited = sources;
-        unlisted = sources.stream()
-                .flatMap(source -> source.holds().keySet().stream())
-                .collect(Collectors.toCollection(HashSet::new));
-    }
-
-    Map<StoredName, Map<String, SkipWait>> takeInheritedWaits() {
-        var waits = inheritedWaits;
-        inheritedWaits = new HashMap<>();
-        return waits;
-    }
-
-    /** Returns the applications that it has examined. */
-    Set<StoredName> update(PortFindings nowFound, long nanos) {
-        Set<StoredName> changed = new HashSet<>(noted);
-        changed.forEach(noted::remove);
-        Map<NodeId, Long> silencesBefore = silences;
-        silences = expiry.silences();
-        if (lacksNotes.getAndSet(false) || !silences.equals(silencesBefore)) {
-            addAllApplications(changed);
+    /** Returns the applications that may have changed. */
+    Set<StoredName> update(long nanos) {
+        Homes before = homes;
+        // This takes the replica's lock, so each instance whose listing has begun is listed and noted by now.
+        homes = new Homes(records.heardHomes(), expiry.silences(), records.isBesideOldRelease());
+        Map<StoredName, Boolean> changed = new HashMap<>();
+        if (lacksNotes.getAndSet(false) || !homes.equals(before)) {
+            evidence.keySet().forEach(application -> changed.put(application, true));
+            OwnInstances own = core.reader().own();
+            for (Namespace namespace : own.namespaces().keySet()) {
+                own.applications(namespace).forEach(name -> changed.put(StoredName.of(namespace, name), true));
+            }
+        }
+        for (StoredName application : List.copyOf(noted.keySet())) {
+            changed.merge(application, Boolean.TRUE.equals(noted.remove(application)), Boolean::logicalOr);
         }
         dueAt.forEach((application, at) -> {
             if (nanos - at >= 0) {
-                changed.add(application);
+                changed.put(application, true);
             }
         });
-        unlisted.forEach(key -> changed.add(StoredName.of(key)));
-        updateOwnReport(nowFound, changed);
-        updateReports(changed);
-        changed.forEach(application -> examine(application, nanos));
-        isTracking = !here.isEmpty() || !evidence.isEmpty() || !silences.isEmpty();
-        return changed;
+        changed.forEach((application, mayBeHeld) -> {
+            dueAt.remove(application);
+            if (mayBeHeld || evidence.containsKey(application) || !homes.silences.isEmpty()) {
+                examine(application, nanos);
+            }
+        });
+        isTracking = !evidence.isEmpty() || !homes.silences.isEmpty();
+        return changed.keySet();
     }
 
     private void examine(StoredName application, long nanos) {
-        dueAt.remove(application);
-        Map<String, HoldReason> held = new HashMap<>();
-        Map<String, HeldProcess> heldAt = new HashMap<>();
-        Set<String> uncertain = new HashSet<>();
-        List<LiveInstance> instances =
-                mayBeHeld(application) ? core.reader().own().instances(application) : List.of();
-        for (LiveInstance instance : instances) {
-            home(instance.key()).ifPresent(home -> {
-                String id = instance.key().id();
-                Contact contact = reports.contacts().getOrDefault(home, Contact.SILENT);
-                HoldReason reason = reason(instance, home, contact, nanos);
-                HeldProcess listed = new HeldProcess(home, instance.encoded().lastDirtyTimestamp());
-                if (reason != null) {
-                    held.put(id, reason);
-                    heldAt.put(id, heldProcess(instance.key(), home).orElse(listed));
+        HoldEvidence now = new HoldEvidence(new HashMap<>(), new HashSet<>(), new HashSet<>());
+        for (LiveInstance instance : core.reader().own().instances(application)) {
+            InstanceRecord record = instance.kind().expires() ? records.live(instance.key()) : null;
+            if (record == null) {
+                continue;
+            }
+            String id = instance.key().id();
+            HoldReason reason = reason(record, nanos);
+            if (reason != null) {
+                now.held().put(id, reason);
+                if (records.trusted(record).conclusion() == Conclusion.WAITED) {
+                    now.waited().add(id);
                 }
-                if (!isCertain(contact, reason, listed.equals(heldAt.get(id)))) {
-                    uncertain.add(id);
-                }
-            });
+                concludeForRemembered(record, reason);
+            } else if (!isConfirmed(record.version().home())) {
+                now.unconfirmed().add(id);
+            }
         }
-        HoldEvidence now = new HoldEvidence(held, uncertain);
         // Unchanged sets stay the same objects, so that comparing them is free.
-        evidence.compute(application, (same, old) -> held.isEmpty() ? null : now.equals(old) ? old : now);
-        processes.compute(application, (same, old) -> held.isEmpty() ? null : heldAt);
+        evidence.compute(application, (same, old) -> now.held().isEmpty() ? null : now.equals(old) ? old : now);
     }
 
-    /** Whether this node can tell if an instance renews. A home that does not answer still sends new registrations. */
-    private static boolean isCertain(Contact contact, @Nullable HoldReason reason, boolean isHeldProcess) {
-        return switch (contact) {
-            case CURRENT, AWAITED -> true;
-            case UNANSWERED -> reason != null && reason.isProof() && isHeldProcess;
-            case INCOMPLETE -> false;
-            case SILENT -> reason != null;
-        };
+    /** Whether each instance of a home renews, unless its record has a hold. */
+    private boolean isConfirmed(NodeId home) {
+        return homes.isBesideOldRelease ? home.equals(core.replica().self()) : homes.heard.contains(home);
     }
 
-    /** Empty unless the last update found the instance held at this home. */
-    private Optional<HeldProcess> heldProcess(InstanceKey key, NodeId home) {
-        return Optional.ofNullable(
-                        processes.getOrDefault(StoredName.of(key), Map.of()).get(key.id()))
-                .filter(process -> process.home.equals(home));
-    }
-
-    /** Returns null if the instance is not held. Only the report of its present home counts, because it may have moved. */
-    private @Nullable HoldReason reason(LiveInstance instance, NodeId home, Contact contact, long nanos) {
-        HoldReason earlier = earlierReason(instance, home);
-        HoldReason known = contact == Contact.CURRENT || contact == Contact.INCOMPLETE
-                ? byHome.getOrDefault(home, HeldReport.NONE).reason(instance)
-                : earlier;
-        boolean hasExpired = !silences.isEmpty() && hasExpiredWithoutHome(instance.key(), nanos);
-        if (known != null && known.isProof()) {
-            return known;
+    /** Returns null if the instance is not held. A home that this node hears overrules what other nodes have concluded. */
+    private @Nullable HoldReason reason(InstanceRecord record, long nanos) {
+        HoldState hold = records.trusted(record);
+        HoldReason found = hold.reason();
+        if (homes.heard.contains(record.version().home()) || (found != null && found.isConclusive())) {
+            return found;
         }
-        if (contact == Contact.SILENT && isFoundAfterRestart(HoldReason.ADDRESS_REUSED, instance.key(), home)) {
-            return HoldReason.ADDRESS_REUSED;
+        boolean hasExpired = hasExpiredWithoutHome(record.key(), nanos);
+        if (!hasExpired && !isRemembered(record.key())) {
+            return found;
         }
-        if (known == HoldReason.NOT_RETURNED || (hasExpired && expiry.isOnlyRemembered(instance.key()))) {
-            return mayStillRun(instance.key(), home, known) ? HoldReason.EXPIRED : HoldReason.NOT_RETURNED;
+        if (hold.conclusion() == Conclusion.NOT_RETURNED) {
+            return HoldReason.NOT_RETURNED;
+        }
+        HoldReason known = found == null && hold.conclusion() != Conclusion.NONE ? HoldReason.EXPIRED : found;
+        if (hasExpired && expiry.isOnlyRemembered(record.key())) {
+            // A silent node, or one of release 8, may know of an open port or of renewals.
+            boolean mayRun = hold.isPortOpen()
+                    || known == HoldReason.EXPIRED
+                    || expiry.hasSilentNode()
+                    || homes.isBesideOldRelease;
+            return mayRun ? HoldReason.EXPIRED : HoldReason.NOT_RETURNED;
         }
         return known == null && hasExpired ? HoldReason.EXPIRED : known;
     }
 
-    /** Once a remembered instance is held with calls, only a failed connect skips it at once. A restart loses the reports. */
-    private boolean mayStillRun(InstanceKey key, NodeId home, @Nullable HoldReason known) {
-        if (byHome.values().stream()
-                .anyMatch(report -> report.findings().accepting().contains(key))) {
-            return true;
-        }
-        return known != HoldReason.NOT_RETURNED
-                && !isFoundAfterRestart(HoldReason.NOT_RETURNED, key, home)
-                && (known == HoldReason.EXPIRED || lacksReport());
-    }
-
-    /** Whether a node may know of accepting ports, or receive renewals, without this node's knowledge. */
-    private boolean lacksReport() {
-        return expiry.hasSilentNode() || !reports.contacts().values().stream().allMatch(Contact.CURRENT::equals);
-    }
-
-    /** A restarted home watches the addresses of its earlier process's instances. */
-    private boolean isFoundAfterRestart(HoldReason reason, InstanceKey key, NodeId home) {
-        return byHome.entrySet().stream()
-                .anyMatch(each -> each.getKey().name().equals(home.name())
-                        && each.getValue().findings().held().get(key) == reason);
-    }
-
-    /** Returns the reason of the last update, or the inherited one; null if the instance has moved since. */
-    private @Nullable HoldReason earlierReason(LiveInstance instance, NodeId home) {
-        StoredName application = StoredName.of(instance.key());
-        String id = instance.key().id();
-        HoldReason last = heldProcess(instance.key(), home).isPresent()
-                ? evidence.getOrDefault(application, HoldEvidence.NONE).held().get(id)
-                : null;
-        if (!unlisted.remove(instance.key())) {
-            return last;
-        }
-        Optional<KnownHolds.Hold> hold = KnownHolds.find(inherited, instance);
-        hold.map(KnownHolds.Hold::skipWait).ifPresent(wait -> inheritedWaits
-                .computeIfAbsent(application, first -> new HashMap<>())
-                .put(id, wait));
-        return last != null && last.isConclusive()
-                ? last
-                : hold.map(KnownHolds.Hold::reason).orElse(last);
+    private boolean isRemembered(InstanceKey key) {
+        LiveInstance listed = core.replica().get(key);
+        return listed != null && listed.isRemembered();
     }
 
     /** If the instance will expire later, this also records that time in {@link #dueAt}. */
@@ -249,90 +178,23 @@ final class HoldTracker {
         return left.filter(Duration::isZero).isPresent();
     }
 
+    /** A further restart may begin the stay again, so the record must keep what its end has shown. */
+    private void concludeForRemembered(InstanceRecord record, HoldReason reason) {
+        if (reason != record.hold().reason() && expiry.isOnlyRemembered(record.key())) {
+            records.conclude(record, reason.isConclusive() ? Conclusion.NOT_RETURNED : Conclusion.MAY_RUN);
+        }
+    }
+
+    /** Writes that the wait of an instance is over, unless its hold has just ended. */
+    void concludeWait(InstanceKey key, long nanos) {
+        InstanceRecord record = records.live(key);
+        if (record != null && reason(record, nanos) != null) {
+            records.conclude(record, Conclusion.WAITED);
+        }
+    }
+
     /** Has an entry for each application with held instances. The next update changes this map. */
     Map<StoredName, HoldEvidence> evidence() {
         return evidence;
-    }
-
-    private void addAllApplications(Set<StoredName> changed) {
-        changed.addAll(evidence.keySet());
-        OwnInstances own = core.reader().own();
-        for (Namespace namespace : own.namespaces().keySet()) {
-            own.applications(namespace).forEach(name -> changed.add(StoredName.of(namespace, name)));
-        }
-    }
-
-    /** Updates this node's report, and adds the applications whose held instances have changed to {@code changed}. */
-    private void updateOwnReport(PortFindings nowFound, Set<StoredName> changed) {
-        HeldKeys nowExpired = expiry.heldHere();
-        boolean isOutdated = nowExpired.changedSince(expired).findAny().isPresent() || !nowFound.equals(findings);
-        expired = nowExpired;
-        findings = nowFound;
-        if (isOutdated) {
-            HeldKeys before = here;
-            here = findings.held().isEmpty()
-                    ? expired
-                    : HeldKeys.copyOf(Stream.concat(expired.stream(), findings.held().keySet().stream())
-                            .toList());
-            here.changedSince(before).map(StoredName::new).forEach(changed::add);
-        }
-        for (StoredName application : changed) {
-            isOutdated |= isHeldWhole(application) ? heldWhole.add(application) : heldWhole.remove(application);
-        }
-        if (isOutdated) {
-            reports.report(here, findings, heldWhole::contains);
-        }
-    }
-
-    private boolean isHeldWhole(StoredName application) {
-        return here.applications().contains(application.text())
-                && upInstances(application)
-                        .filter(key -> isAt(key, core.replica().self()))
-                        .allMatch(here::contains);
-    }
-
-    /** Refreshes the reports of all homes, and adds each application whose holds have changed to {@code changed}. */
-    private void updateReports(Set<StoredName> changed) {
-        Map<NodeId, HeldReport> before = byHome;
-        Map<NodeId, Contact> contacts = reports.contacts();
-        byHome = reports.update(!evidence.isEmpty() || !unlisted.isEmpty());
-        expiry.announceHoldsOf(reports.reporting(core.replica().self()));
-        if (!contacts.equals(reports.contacts())) {
-            changed.addAll(evidence.keySet());
-        }
-        Stream.concat(before.keySet().stream(), byHome.keySet().stream())
-                .distinct()
-                .flatMap(home -> byHome.getOrDefault(home, HeldReport.NONE)
-                        .changedSince(before.getOrDefault(home, HeldReport.NONE)))
-                .forEach(changed::add);
-    }
-
-    private boolean mayBeHeld(StoredName application) {
-        return !silences.isEmpty()
-                || !unlisted.isEmpty()
-                || evidence.containsKey(application)
-                || byHome.values().stream()
-                        .anyMatch(report -> report.applications().contains(application)
-                                || report.keys().applications().contains(application.text()));
-    }
-
-    private Stream<InstanceKey> upInstances(StoredName application) {
-        return core.reader().own().instances(application).stream()
-                .filter(instance -> instance.status() == InstanceStatus.UP)
-                .map(LiveInstance::key);
-    }
-
-    private boolean isAt(InstanceKey key, NodeId node) {
-        return home(key).equals(Optional.of(node));
-    }
-
-    /** Returns the node that keeps or kept an instance's lease; empty if the instance is persistent or gone. */
-    private Optional<NodeId> home(InstanceKey key) {
-        return Optional.ofNullable(core.registry().registered(key))
-                .filter(instance -> instance.kind().expires())
-                .map(LiveInstance::lease)
-                .flatMap(lease -> lease.isHome()
-                        ? Optional.of(core.replica().self())
-                        : core.registry().leases().recordedHome(lease));
     }
 }

@@ -181,7 +181,7 @@ public final class Node implements NodeContext, AutoCloseable {
         grace = new RestartGrace(config, environment::nanos);
         Loop listLoop = environment.loop("last-list");
         Optional<HoldFile> holdFile = config.get(Keys.REMEMBER)
-                ? Optional.of(new HoldFile(config.nodeFile("holds"), listLoop, this::flushList, unsaved))
+                ? Optional.of(new HoldFile(config.nodeFile("holds"), this::flushList))
                 : Optional.empty();
         liveness = new ClusterLiveness(core, config, environment, this::peers, standing, pauses, holdFile, unsaved);
         maintenance = new Maintenance(core, config, environment, this::peers, deliveries, unsaved);
@@ -262,7 +262,7 @@ public final class Node implements NodeContext, AutoCloseable {
 
     private void runStartSequence() {
         outages.start(this::isSynchronized, standing, liveness.holds(), sequence);
-        liveness.holds().start(sequence);
+        liveness.holds().start();
         maintenance.cluster().addTo(sequence);
         restart.addTo(sequence);
         sequence.run(restart::hasRecords, this::hasCopiedAll, restart::beginReads);
@@ -310,7 +310,7 @@ public final class Node implements NodeContext, AutoCloseable {
             }
         }
 
-        liveness.holds().wake(view);
+        liveness.holds().wake();
         maintenance.cluster().check(view);
         referral.check(entries);
         readiness.check(entries);

@@ -254,7 +254,7 @@ final class Restart {
                     "this node lists {} remembered instances, and waits for their clients to return",
                     list.rememberedCount());
         }
-        // First, because the list must be saved before the holds.
+        // First, because the list must have the holds of release 8 before their file goes.
         Optional.ofNullable(keeper).ifPresent(ListKeeper::start);
         node.liveness().holds().endStart();
         knowsAtNanos = loop.nanos() + graceTime.toNanos();

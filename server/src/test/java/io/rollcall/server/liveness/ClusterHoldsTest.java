@@ -2,9 +2,7 @@ package io.rollcall.server.liveness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
-import io.rollcall.client.model.Port;
 import io.rollcall.server.feature.Feature;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.StoredName;
@@ -103,20 +101,5 @@ class ClusterHoldsTest {
         node.renew(new InstanceKey("AWAY", "a"));
 
         assertThat(after(2)).isEmpty();
-    }
-
-    @Test
-    void an_oversized_report_marks_an_application_as_held_only_if_no_instance_lives() {
-        IntStream.range(0, 9_500)
-                .forEach(number -> node.register(
-                        Instance.of("ORDERS", "x".repeat(200) + number, "host", "10.0.0.1", new Port(80, true))));
-        holdOrdersAndCart();
-
-        InstanceKey living = node.register("CART", "new");
-        assertThat(after(2)).containsOnlyKeys(ORDERS);
-        assertThat(examined()).containsOnly(CART);
-
-        node.cancel(living);
-        assertThat(after(2)).containsOnlyKeys(ORDERS, CART);
     }
 }

@@ -75,8 +75,6 @@ class QuestionTextsTest {
 
         assertThat(answerOfSent("knows-registry")).isEqualTo("NEW");
         assertThat(answerOfSent("ready-with-entries")).isEqualTo("NO_ENTRIES");
-        assertThat(answerOfSent("held-anywhere")).isEmpty();
-        assertThat(answer("held-at <98.1.")).isEmpty();
         assertThat(answer("nacos-connections")).isEqualTo("0");
         assertThat(answer("nacos-hand-over 10.0.0.1:80 DEV/ORDERS")).isEqualTo("0");
         assertThat(answer("nacos-reconnecting")).isEqualTo("STARTING");
@@ -144,23 +142,6 @@ class QuestionTextsTest {
         String eviction = "{\"namespaces\":[\"dev\"],\"silentNodes\":true}";
 
         assertThat(answer("evict-held " + eviction)).isEqualTo(eviction);
-    }
-
-    @Test
-    void held_instances_travel_as_json_with_a_stamp() throws MalformedMessageException {
-        cluster.start().node("a").holdTen();
-        cluster.time.pass(Duration.ofSeconds(5));
-        String rest = "\",\"afterWrite\":0,\"tooLong\":false,\"held\":\\[(\"HELD\",\"held-\\d\",?)+],"
-                + "\"applications\":\\[]}";
-
-        String report = answerOfSent("nacos-held ");
-
-        assertThat(report).matches("\\{\"stamp\":\"<97[.]\\d+[.]\\d+>" + rest);
-        assertThat(answerOfSent("nacos-held " + report.replaceAll(".*(<.*>).*", "$1")))
-                .isEqualTo("unchanged");
-        assertThat(answer("held-anywhere"))
-                .matches("\\{\"held\":\\[(\"HELD\",\"held-\\d\",?)+],\"changedAt\":\\d+,\"fileAt\":0,"
-                        + "\"details\":\\[(\\[\"EXPIRED\",-1,false,\\d+],?)+]}");
     }
 
     @Test

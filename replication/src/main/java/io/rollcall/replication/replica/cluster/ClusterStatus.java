@@ -60,7 +60,7 @@ public final class ClusterStatus {
 
     private Duration sinceVouched(NodeId home) {
         long vouchedAt = vouches.vouchedAt(home);
-        return vouchedAt == 0
+        return !vouches.knows(home)
                         || vouches.isAlive(home, state.now(), beatTimeout())
                         || state.stays().has(home)
                 ? Duration.ZERO
@@ -260,7 +260,7 @@ public final class ClusterStatus {
             long reached = table.reached(node);
             states.add(new KnownNode(
                     node,
-                    vouched == 0 ? Optional.empty() : Optional.of(Duration.ofNanos(now - vouched)),
+                    own || vouches.knows(node) ? Optional.of(Duration.ofNanos(now - vouched)) : Optional.empty(),
                     reached,
                     own ? 0 : Math.max(knownSeq.getOrDefault(node, 0L) - reached, 0),
                     state.homes().of(node),

@@ -4,6 +4,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.lease.Vouches;
 import io.rollcall.replication.record.Bucket;
 import io.rollcall.replication.record.Dot;
+import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.RecordTable;
 import io.rollcall.replication.record.RegistryRecord;
@@ -19,6 +20,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,6 +58,21 @@ public final class Coverage {
         return table.reached(dot.writer()) >= dot.seq()
                 || isRetired(dot.writer())
                 || copied[Bucket.of(key)].covers(dot);
+    }
+
+    /**
+     * Whether a node has received a record, or the write that created its version. Otherwise a hold that was written beyond
+     * a partition would bring back an instance whose tombstone is gone.
+     *
+     * @param covers whether that node covers a write
+     */
+    public boolean isCovered(RegistryRecord record, Predicate<Dot> covers) {
+        return covers.test(record.dot())
+                || (record instanceof InstanceRecord instance
+                        && covers.test(instance.origin())
+                        // A record keeps its home from being retired, but not its origin.
+                        && (!isRetired(instance.origin().writer())
+                                || isRetired(instance.version().home())));
     }
 
     /** Whether a node that covers the record {@code live} has deleted it: it holds nothing, or an older tombstone. */

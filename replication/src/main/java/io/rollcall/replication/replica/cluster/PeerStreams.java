@@ -3,6 +3,7 @@ package io.rollcall.replication.replica.cluster;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.record.Bucket;
+import io.rollcall.replication.record.Dot;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.RegistryRecord;
@@ -126,7 +127,8 @@ public record PeerStreams(
                     // An earlier write of the same batch has removed the content.
                     return false;
                 }
-                mergeNew(new InstanceRecord(named.key(), named.version(), content, null, named.dot(), named.process()));
+                mergeNew(new InstanceRecord(
+                        named.key(), named.version(), content, null, named.dot(), named.process(), named.hold()));
             }
         }
         cluster.merged(writer, push.toSeq());
@@ -227,17 +229,19 @@ public record PeerStreams(
         for (int bucket = from.bucket(); bucket <= last; bucket++) {
             for (RegistryRecord ours : state.table().bucket(bucket)) {
                 boolean inRange = from.precedes(ours) && (next == null || !next.precedes(ours));
-                if (inRange && Coverage.isDeleted(ours, theirs.get(RecordName.of(ours))) && covers(part, ours)) {
+                if (inRange
+                        && Coverage.isDeleted(ours, theirs.get(RecordName.of(ours)))
+                        && coverage.isCovered(ours, dot -> covers(part, dot))) {
                     merger.drop(ours);
                 }
             }
         }
     }
 
-    private static boolean covers(PeerAnswer.Part part, RegistryRecord ours) {
-        NodeId writer = ours.dot().writer();
+    private static boolean covers(PeerAnswer.Part part, Dot dot) {
+        NodeId writer = dot.writer();
         Long retired = part.retired().get(writer.name());
-        return part.upTo().covers(ours.dot()) || (retired != null && writer.incarnation() <= retired);
+        return part.upTo().covers(dot) || (retired != null && writer.incarnation() <= retired);
     }
 
     public void abandonPull() {

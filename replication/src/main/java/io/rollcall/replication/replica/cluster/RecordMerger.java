@@ -6,6 +6,7 @@ import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.lease.Arrival;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.record.Dot;
+import io.rollcall.replication.record.HoldState;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.ProcessMatch;
@@ -45,7 +46,8 @@ public record RecordMerger(
         InstanceKey key = arriving.key();
         Dot dot = arriving.dot();
         identity.reported(dot.writer(), dot.seq(), 0);
-        if (Coverage.isDeleted(arriving, state.table().counterpart(arriving)) && coverage.covers(key, dot)) {
+        if (Coverage.isDeleted(arriving, state.table().counterpart(arriving))
+                && coverage.isCovered(arriving, write -> coverage.covers(key, write))) {
             state.count(ReplicationCounter.REFUSED_DELETED);
             return;
         }
@@ -69,11 +71,13 @@ public record RecordMerger(
         if (!(arriving instanceof InstanceRecord instance)) {
             publisher.stored(arriving);
             publisher.overrideChanged(key);
+        } else if (instance.changesOnlyHoldOf(former)) {
+            publisher.holdChanged(key);
         } else if (!instance.isLive()) {
             removed(instance, before, former == null ? ProcessMatch.NO_PROCESS : former.process());
         } else if (before == null
                 && state.table().isHome(instance)
-                && !dot.writer().equals(state.table().self())) {
+                && !instance.origin().writer().equals(state.table().self())) {
             // An operator's write at a node that lacked the tombstone: the home removes it again.
             writer.remove(instance, TombstoneReason.EVICT);
         } else {
@@ -153,7 +157,8 @@ public record RecordMerger(
         log.info("{} was removed by another node but still renews here, so it stays", instance.key());
         EncodedInstance encoded = instance.encoded();
         Version version = removed.movedTo(state.table().self()).alive(encoded.contentHash());
-        writer.writeLive(instance.key(), version, encoded, process, instance.lease(), ActionType.MODIFIED);
+        writer.writeLive(
+                instance.key(), version, encoded, process, HoldState.NONE, instance.lease(), ActionType.MODIFIED);
     }
 
     /** Removes a live record that a peer covers but does not have, because it was deleted there. */

@@ -62,7 +62,6 @@ public final class SelfPreservation {
     private final TreeSet<NodeId> released = new TreeSet<>();
 
     private long lastTick;
-    private volatile Set<NodeId> announced = Set.of();
 
     public SelfPreservation(
             ReplicaState state,
@@ -110,11 +109,6 @@ public final class SelfPreservation {
         }
     }
 
-    /** Any thread may call this. */
-    public void announceHoldsOf(Set<NodeId> homes) {
-        announced = homes;
-    }
-
     public void release(Namespace namespace) {
         evictor.release(namespace);
     }
@@ -154,7 +148,6 @@ public final class SelfPreservation {
     public Set<NodeId> homes() {
         TreeSet<NodeId> homes = new TreeSet<>(preserved);
         homes.addAll(silentHomes.held());
-        homes.addAll(announced);
         if (!heldHere().isEmpty()) {
             homes.add(table.self());
         }

@@ -13,6 +13,7 @@ import io.rollcall.replication.lease.ImportMark;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.record.DirtyCheck;
 import io.rollcall.replication.record.Footprint;
+import io.rollcall.replication.record.HoldState;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.ProcessMatch;
@@ -199,7 +200,8 @@ public record ClientOperations(
         }
         Lease lease = publisher.startLease(key, encoded, before);
         long lastRenewal = before == null ? 0 : before.lease().renewedAt();
-        writer.writeEncoded(key, encoded, dirty, process, stored, state.table().self(), lease, ActionType.ADDED);
+        writer.writeEncoded(
+                key, encoded, dirty, process, stored, state.table().self(), HoldState.NONE, lease, ActionType.ADDED);
         Renewals.recordSender(state.leases(), lease, lastRenewal, state.now(), origin);
     }
 
@@ -291,7 +293,15 @@ public record ClientOperations(
                 : publisher.continueLease(record, encoded, stored);
         Version version = record.version();
         writer.writeEncoded(
-                key, encoded, version.dirty(), record.process(), record, version.home(), lease, ActionType.ADDED);
+                key,
+                encoded,
+                version.dirty(),
+                record.process(),
+                record,
+                version.home(),
+                record.hold(),
+                lease,
+                ActionType.ADDED);
     }
 
     /**

@@ -26,6 +26,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +38,6 @@ import org.jspecify.annotations.Nullable;
 public final class Lifetimes {
     private static final long LINGER_NANOS = Duration.ofMinutes(1).toNanos();
     private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(2);
-    private static final long NOT_GONE = -1;
 
     private final ReplicaState state;
     private final RecordWriter writer;
@@ -122,16 +122,16 @@ public final class Lifetimes {
         LiveInstance before = state.live().get(key);
         boolean isRemembered = before != null && before.isRemembered();
         // A client without renewals also registers if it has run through the restart.
-        long goneNanos =
-                isRemembered && kind != RegistrationKind.CONNECTION ? rememberedGoneNanos(key) : goneNanos(key);
-        if (goneNanos < 0 || state.persistent().isPersistent(key)) {
+        OptionalLong goneNanos =
+                nanosSince(isRemembered && kind != RegistrationKind.CONNECTION ? rememberedGoneAt(key) : goneAt(key));
+        if (goneNanos.isEmpty() || state.persistent().isPersistent(key)) {
             return false;
         }
         InstanceRecord stored = state.table().instance(key);
         if (state.hasOverrideOrValues(key)) {
             returns(
                     key,
-                    goneNanos,
+                    goneNanos.getAsLong(),
                     statement,
                     process,
                     stored != null && !stored.isLive() && !stored.isRefutable() ? stored : null);
@@ -139,11 +139,18 @@ public final class Lifetimes {
         return true;
     }
 
-    private long rememberedGoneNanos(InstanceKey key) {
+    private OptionalLong rememberedGoneAt(InstanceKey key) {
         NodeId home = state.table().requireInstance(key).version().home();
-        return state.now()
-                - state.stays()
-                        .leaseEndWithDowntime(home, state.live().require(key).lease());
+        return OptionalLong.of(state.stays()
+                .leaseEndWithDowntime(home, state.live().require(key).lease()));
+    }
+
+    /** Empty unless the time has come. */
+    private OptionalLong nanosSince(OptionalLong time) {
+        long now = state.now();
+        return time.isPresent() && time.getAsLong() <= now
+                ? OptionalLong.of(now - time.getAsLong())
+                : OptionalLong.empty();
     }
 
     /**
@@ -247,32 +254,36 @@ public final class Lifetimes {
         return state.table().overrideStatus(key) != null && values.statusLingers(key) == lingering;
     }
 
-    /** For how long an instance is known to have been gone; negative if it may be alive. */
-    private long goneNanos(InstanceKey key) {
+    /** From when an instance is known to be gone, which may be in the future. */
+    private OptionalLong goneAt(InstanceKey key) {
         LiveInstance present = state.live().get(key);
         if (present == null) {
             InstanceRecord tombstone = state.table().instance(key);
             if (tombstone == null && (state.stays().arePostponed() || state.now() < leftOutUntil)) {
-                return NOT_GONE;
+                return OptionalLong.empty();
             }
             Absence known = absences.get(key);
             if (known != null && known.goesOnWith(tombstone)) {
-                return state.now() - known.since;
+                return OptionalLong.of(known.since);
             }
             // A last list does not say how old a tombstone is. A restart must not pass a drain on to a new process.
-            return tombstone != null && state.stays().has(tombstone.dot().writer()) ? LINGER_NANOS : 0;
+            boolean isOld =
+                    tombstone != null && state.stays().has(tombstone.dot().writer());
+            return OptionalLong.of(state.now() - (isOld ? LINGER_NANOS : 0));
         }
         if (present.lease().isHome()) {
-            long overdue = state.now() - present.lease().dueAt();
-            return overdue < 0 || routes.spares(present.lease()) ? NOT_GONE : overdue;
+            long dueAt = present.lease().dueAt();
+            return dueAt > state.now() || routes.spares(present.lease())
+                    ? OptionalLong.empty()
+                    : OptionalLong.of(dueAt);
         }
         NodeId home = state.table().requireInstance(key).version().home();
         // A home that has not stopped may still get the renewals, beyond a partition.
         if (!cluster.hasStopped(home)) {
-            return NOT_GONE;
+            return OptionalLong.empty();
         }
         LiveInstances.Hidden hidden = state.live().allHidden().get(key);
-        return hidden == null ? holds.heldAfterStopNanos(home, present) : state.now() - hidden.since();
+        return hidden == null ? holds.heldAfterStopFrom(home, present) : OptionalLong.of(hidden.since());
     }
 
     /** Ends the values of instances that have been gone for long enough. Each node does so, with the same result. */
@@ -285,15 +296,14 @@ public final class Lifetimes {
         boolean isCurrentWithAll = cluster.isCurrentWithAll();
         Map<InstanceKey, Absence> absent = new HashMap<>();
         for (InstanceKey key : keysWithOverrideOrValues()) {
-            long goneNanos = goneNanos(key);
-            if (goneNanos >= 0) {
+            nanosSince(goneAt(key)).ifPresent(goneNanos -> {
                 InstanceRecord record = state.table().instance(key);
                 absent.put(key, new Absence(record == null || record.isLive() ? null : record, now - goneNanos));
                 // A held instance keeps everything, or callers would get a dead instance that was offline.
                 if (state.live().get(key) == null) {
                     expire(key, goneNanos, isCurrentWithAll);
                 }
-            }
+            });
         }
         absences = absent;
         values.removeLeftovers();

@@ -49,8 +49,8 @@ final class Reports {
     private static boolean isOlder(InstanceRecord statement, OverrideRecord override) {
         long writtenAt = statement.version().life();
         return writtenAt == override.stamp()
-                ? statement.dot().writer().equals(override.dot().writer())
-                        && statement.dot().seq() < override.dot().seq()
+                ? statement.origin().writer().equals(override.dot().writer())
+                        && statement.origin().seq() < override.dot().seq()
                 : writtenAt < override.stamp();
     }
 }

@@ -8,6 +8,7 @@ import io.rollcall.replication.replica.state.HomeHolds;
 import io.rollcall.replication.replica.state.ReplicaState;
 import io.rollcall.replication.replica.state.SilentHomes;
 import java.time.Duration;
+import java.util.OptionalLong;
 
 /**
  * Finds the expired leases that must not end, because their renewals may go to a silent node: the client waits for that
@@ -71,10 +72,11 @@ public record SilentRoutes(ReplicaState state, SilentHomes silentHomes, HomeHold
 
     private boolean spares(Lease lease, RenewalRoute route, NodeId through) {
         // After a split, the next renewal must arrive first: the other side does not report those that it received.
-        long silentSince = silentHomes.silentSince(through, lease.renewalWithinNanos());
-        if (silentSince == SilentHomes.NOT_SILENT) {
+        OptionalLong silence = silentHomes.silentSince(through, lease.renewalWithinNanos());
+        if (silence.isEmpty()) {
             return false;
         }
+        long silentSince = silence.getAsLong();
         long renewedSince = state.leases().lastRenewal(lease) - route.lastAt();
         if (lease.isRenewedOnlyByEurekaPeers(lease.renewedAt())) {
             // A Eureka server sends each renewal to every node.

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -75,17 +76,28 @@ public final class HomeHolds {
         long aliveUntil = aliveUntil(home, instance);
         return state.now() <= aliveUntil
                 ? aliveUntil
-                : Math.max(silentHomes.heldUntil(home), heldAfterStopUntil(home, instance));
+                : heldUntil(home, isHeldAfterStop(home, instance)).orElse(aliveUntil);
     }
 
-    /** Until when any instance of a home may be held; 0 if none is. */
-    long heldUntil(NodeId home) {
-        return Math.max(silentHomes.heldUntil(home), silentHomes.heldAfterStopUntil(home));
+    /** Until when any instance of a home may be held; empty if none is. */
+    OptionalLong heldUntil(NodeId home) {
+        return heldUntil(home, silentHomes.holdsAfterStop(home));
     }
 
-    private long heldAfterStopUntil(NodeId home, LiveInstance instance) {
-        long until = silentHomes.heldAfterStopUntil(home);
-        return state.now() <= until && isHoldable(home, instance) ? until : 0;
+    private OptionalLong heldUntil(NodeId home, boolean isAfterStop) {
+        if (!silentHomes.isSilent(home)) {
+            return isAfterStop ? OptionalLong.of(silentHomes.limitAfterStop(home)) : OptionalLong.empty();
+        }
+        long limit = silentHomes.limitOf(home);
+        return OptionalLong.of(isAfterStop ? Math.max(limit, silentHomes.limitAfterStop(home)) : limit);
+    }
+
+    private boolean mayHold(NodeId home) {
+        return heldUntil(home).stream().anyMatch(until -> state.now() <= until);
+    }
+
+    private boolean isHeldAfterStop(NodeId home, LiveInstance instance) {
+        return silentHomes.holdsAfterStop(home) && isHoldable(home, instance);
     }
 
     /**
@@ -97,37 +109,36 @@ public final class HomeHolds {
         return takeover != null
                 && state.leases().lastRenewal(lease) - takeover.at()
                         < lease.duration().toNanos()
-                && heldAfterStopUntil(takeover.from(), state.live().require(lease.key())) != 0;
+                && isHeldAfterStop(takeover.from(), state.live().require(lease.key()));
     }
 
-    /** For how long a listed instance has been held only because its home has stopped; negative if it is not. */
-    public long heldAfterStopNanos(NodeId home, LiveInstance instance) {
-        return silentHomes.heldUntil(home) == 0 && heldAfterStopUntil(home, instance) != 0
-                ? state.now() - aliveUntil(home, instance)
-                : -1;
+    /** When the lease or stay of an instance ends, if only the stop of its home then keeps it listed. */
+    public OptionalLong heldAfterStopFrom(NodeId home, LiveInstance instance) {
+        return !silentHomes.isSilent(home) && isHeldAfterStop(home, instance)
+                ? OptionalLong.of(aliveUntil(home, instance))
+                : OptionalLong.empty();
     }
 
     /** Must precede the listing of an instance, so that a reader never finds the instance without its hold. */
     void lists(NodeId home) {
-        if (state.now() <= silentHomes.heldAfterStopUntil(home)) {
+        if (silentHomes.holdsAfterStop(home)) {
             stopped.add(home);
         }
     }
 
     /** Returns whether the hold of a stopped home has ended. */
     boolean tick() {
-        long now = state.now();
         for (NodeId home : state.homes().all()) {
             if (listedOf(home) > 0) {
                 lists(home);
             }
         }
         for (NodeId home : List.copyOf(logged)) {
-            if (now > heldUntil(home) || listedOf(home) == 0) {
+            if (!mayHold(home) || listedOf(home) == 0) {
                 logEnd(home);
             }
         }
-        return stopped.removeIf(home -> listedOf(home) == 0 || now > silentHomes.heldAfterStopUntil(home));
+        return stopped.removeIf(home -> listedOf(home) == 0 || !silentHomes.holdsAfterStop(home));
     }
 
     private int listedOf(NodeId home) {
@@ -151,7 +162,7 @@ public final class HomeHolds {
     }
 
     private boolean holds(NodeId home, LiveInstance instance) {
-        return silentHomes.heldUntil(home) != 0
+        return silentHomes.isSilent(home)
                 || (stopped.contains(home)
                         && aliveUntil(home, instance) < silentHomes.limitAfterStop(home)
                         && isHoldable(home, instance));
@@ -173,7 +184,7 @@ public final class HomeHolds {
         LiveInstance instance = state.live().listed(key);
         InstanceRecord record =
                 instance != null && instance.isRemembered() ? state.table().live(key) : null;
-        return record != null && silentHomes.heldUntil(record.version().home()) == 0;
+        return record != null && !silentHomes.isSilent(record.version().home());
     }
 
     /** The instances that are listed only because of the state of their home. */
@@ -213,7 +224,7 @@ public final class HomeHolds {
                                 + " If they are gone, rollcall evict --all-namespaces hides them at once",
                         reason(home),
                         until(home),
-                        silentHomes.heldUntil(home) == 0 ? "a running" : "another",
+                        silentHomes.isSilent(home) ? "another" : "a running",
                         held.of(home));
             }
         }
@@ -235,13 +246,13 @@ public final class HomeHolds {
         if (state.vouches().aliveUntil(home) > state.now()) {
             return "the node answers again";
         }
-        return state.now() <= heldUntil(home)
+        return mayHold(home)
                 ? "all have renewed at another node or were cancelled"
                 : "the time of self-preservation.silent-home is over, and they are hidden";
     }
 
     private String reason(NodeId home) {
-        if (silentHomes.heldUntil(home) != 0) {
+        if (silentHomes.isSilent(home)) {
             return "node " + home.name() + " has been silent since " + since(home)
                     + " and is not known to be dead, so its clients may still use it or wait for it";
         }
@@ -253,13 +264,13 @@ public final class HomeHolds {
 
     private Instant since(NodeId home) {
         return wall(
-                silentHomes.heldUntil(home) != 0
+                silentHomes.isSilent(home)
                         ? state.vouches().vouchedAt(home)
                         : state.stays().holdBeganAt(home));
     }
 
     private Instant until(NodeId home) {
-        return wall(stopped.contains(home) ? silentHomes.limitAfterStop(home) : silentHomes.heldUntil(home));
+        return wall(stopped.contains(home) ? silentHomes.limitAfterStop(home) : silentHomes.limitOf(home));
     }
 
     private Instant wall(long nanos) {

@@ -35,7 +35,8 @@ public final class InstanceEvents implements RecordTable.Observer, ValueTable.Li
     @Override
     public void replaced(@Nullable RegistryRecord before, @Nullable RegistryRecord now) {
         RegistryRecord changed = now == null ? before : now;
-        if (changed != null && !Piece.isPiece(changed.key())) {
+        boolean isHold = now instanceof InstanceRecord record && record.changesOnlyHoldOf(before);
+        if (changed != null && !isHold && !Piece.isPiece(changed.key())) {
             listeners.forEach(each -> each.replaced(before, now));
         }
     }

@@ -59,6 +59,9 @@ public record InstancePublisher(
                     && !state.stays().arePostponed()) {
                 state.count(ReplicationCounter.SHOWN, key);
             }
+            if (listed == null && !record.hold().isClear()) {
+                state.live().listsHeld(record);
+            }
             state.live().list(now.continuing(listed));
         } else {
             state.live().changed(key);
@@ -86,6 +89,11 @@ public record InstancePublisher(
     /** Starts the retention time of a tombstone or override that was stored. */
     public void stored(RegistryRecord record) {
         expiry.stored(record);
+    }
+
+    /** A hold changes nothing that the replica shows, so only the followers of changes learn of it. */
+    public void holdChanged(InstanceKey key) {
+        state.live().changed(key);
     }
 
     public void overrideChanged(InstanceKey key) {

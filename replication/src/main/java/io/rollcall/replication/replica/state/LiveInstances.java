@@ -2,6 +2,7 @@ package io.rollcall.replication.replica.state;
 
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.status.RuleCoverage;
 import java.util.Collection;
@@ -33,6 +34,7 @@ public final class LiveInstances {
     private final HomeCounts hiddenByHome = new HomeCounts();
     private final ChangeListener listener;
     private final List<Consumer<InstanceKey>> followers = new CopyOnWriteArrayList<>();
+    private volatile Consumer<InstanceRecord> heldFollower = record -> {};
 
     /** Number and time of changes to the listed instances that no write identifies. Hiding is not included. */
     private long unnamedChanges;
@@ -51,6 +53,15 @@ public final class LiveInstances {
     /** Reports each change of a listed instance, also one that readers do not see, such as a new home. */
     public void onChange(Consumer<InstanceKey> follower) {
         followers.add(follower);
+    }
+
+    /** Reports the record of an instance with a hold, just before the instance gets listed. */
+    public void beforeListingHeld(Consumer<InstanceRecord> follower) {
+        heldFollower = follower;
+    }
+
+    void listsHeld(InstanceRecord record) {
+        heldFollower.accept(record);
     }
 
     void changed(InstanceKey key) {

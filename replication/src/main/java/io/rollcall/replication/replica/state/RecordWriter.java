@@ -6,6 +6,7 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.record.DirtyCheck;
+import io.rollcall.replication.record.HoldState;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.OverrideRecord;
@@ -40,9 +41,21 @@ public final class RecordWriter {
     // Instances
 
     public void writeLive(
-            InstanceKey key, Version version, EncodedInstance encoded, long process, Lease lease, ActionType action) {
-        write(new InstanceRecord(key, version, encoded, null, table.nextDot(), process));
+            InstanceKey key,
+            Version version,
+            EncodedInstance encoded,
+            long process,
+            HoldState hold,
+            Lease lease,
+            ActionType action) {
+        write(new InstanceRecord(key, version, encoded, null, table.nextDot(), process, hold.carriedOver()));
         publisher.publish(key, lease, action);
+    }
+
+    /** Writes a live record again with another hold. That changes neither its version nor its lease. */
+    public void writeHold(InstanceRecord stored, HoldState hold) {
+        write(stored.withHold(hold, table.nextDot()));
+        publisher.holdChanged(stored.key());
     }
 
     /** Writes a changed registration, with a higher version than that of the stored record. */
@@ -53,6 +66,7 @@ public final class RecordWriter {
             long process,
             @Nullable InstanceRecord stored,
             NodeId home,
+            HoldState hold,
             Lease lease,
             ActionType action) {
         long life = state.wallMillis();
@@ -64,7 +78,7 @@ public final class RecordWriter {
             epoch = old.epoch() + (!old.home().equals(home) || old.dirty() == dirty ? 1 : 0);
         }
         Version version = new Version(dirty, life, false, epoch, false, encoded.contentHash(), home);
-        writeLive(key, version, encoded, process, lease, action);
+        writeLive(key, version, encoded, process, hold, lease, action);
     }
 
     /** Writes a statement again with another status, and with a later timestamp if one is given. */
@@ -82,7 +96,16 @@ public final class RecordWriter {
             publisher.publish(key, lease, ActionType.MODIFIED);
         } else {
             NodeId home = record.version().home();
-            writeEncoded(key, encoded, versionDirty, record.process(), record, home, lease, ActionType.MODIFIED);
+            writeEncoded(
+                    key,
+                    encoded,
+                    versionDirty,
+                    record.process(),
+                    record,
+                    home,
+                    record.hold(),
+                    lease,
+                    ActionType.MODIFIED);
         }
     }
 
@@ -120,6 +143,7 @@ public final class RecordWriter {
                 version,
                 stored.requireEncoded(),
                 stored.process(),
+                table.isHome(stored) ? stored.hold() : HoldState.NONE,
                 lease,
                 state.live().nextAction(stored.key()));
     }
@@ -200,7 +224,8 @@ public final class RecordWriter {
                         stored.encoded(),
                         stored.reason(),
                         table.nextDot(),
-                        stored.process()));
+                        stored.process(),
+                        stored.hold().carriedOver()));
             } else if (record instanceof OverrideRecord stored) {
                 write(new OverrideRecord(stored.key(), stored.status(), stored.stamp(), table.nextDot()));
             }

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
@@ -25,8 +26,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Guarded by the {@code Replica}'s lock, but any thread may ask which homes are silent, and for their time limits.
  */
 public final class SilentHomes {
-    public static final long NOT_SILENT = Long.MIN_VALUE;
-
     /**
      * How long other nodes may still relay the beats of a home that has stopped. A beat within this time does not prove
      * that the home is running.
@@ -109,7 +108,7 @@ public final class SilentHomes {
     public void reported(NodeId home, Silence silence, long beat) {
         Found known = found.get(home);
         long now = state.now();
-        if (silence == Silence.RELEASED && known == null && now <= heldAfterStopUntil(home)) {
+        if (silence == Silence.RELEASED && known == null && holdsAfterStop(home)) {
             // The beat does not matter here: a node that started after the home's end has heard none.
             release(home);
             return;
@@ -163,18 +162,15 @@ public final class SilentHomes {
         return held;
     }
 
-    /**
-     * Returns when the silence of a node began, or {@link #NOT_SILENT}. A silence still counts for {@code graceNanos}
-     * after the node has answered again.
-     */
-    public long silentSince(NodeId node, long graceNanos) {
+    /** Returns when the silence of a node began. A silence still counts for {@code graceNanos} after the node has answered. */
+    public OptionalLong silentSince(NodeId node, long graceNanos) {
         long now = state.now();
         Found known = found.get(node);
         if (known != null) {
-            return now <= heldUntil(node) ? known.since : NOT_SILENT;
+            return isSilent(node) && now <= limitOf(node) ? OptionalLong.of(known.since) : OptionalLong.empty();
         }
         Ended last = ended.get(node);
-        return last != null && now - last.at <= graceNanos ? last.since : NOT_SILENT;
+        return last != null && now - last.at <= graceNanos ? OptionalLong.of(last.since) : OptionalLong.empty();
     }
 
     public Stream<NodeId> peers() {
@@ -198,14 +194,14 @@ public final class SilentHomes {
 
     /** Whether any peer is silent by {@link #silentSince}. */
     public boolean hasSilentPeer(long graceNanos) {
-        return peers().anyMatch(peer -> silentSince(peer, graceNanos) != NOT_SILENT);
+        return peers().anyMatch(peer -> silentSince(peer, graceNanos).isPresent());
     }
 
     /** Whether a node is silent by {@link #silentSince}, and already was when this node started. */
     public boolean hasStartedInSilence(long graceNanos) {
         return Stream.concat(found.keySet().stream(), ended.keySet().stream())
-                .mapToLong(node -> silentSince(node, graceNanos))
-                .anyMatch(since -> since != NOT_SILENT && since < startedAt);
+                .flatMapToLong(node -> silentSince(node, graceNanos).stream())
+                .anyMatch(since -> since < startedAt);
     }
 
     /** Whether any node is silent or was silent recently. If not, callers can skip {@link #silentSince}. */
@@ -213,20 +209,19 @@ public final class SilentHomes {
         return !found.isEmpty() || !ended.isEmpty();
     }
 
-    /** Until when the instances of a home stay listed because of its silence; 0 if it is not silent, or was released. */
-    long heldUntil(NodeId home) {
+    /** Whether the instances of a home stay listed because of its silence, which lasts until {@link #limitOf}. */
+    boolean isSilent(NodeId home) {
         Found known = found.get(home);
-        return known != null && known.silence == Silence.HELD ? limitOf(home) : 0;
+        return known != null && known.silence == Silence.HELD;
     }
 
-    /** Until when the instances of a stopped or remembered home may be held; 0 for any other, and after a release. */
-    long heldAfterStopUntil(NodeId home) {
+    /** Whether the instances of a stopped or remembered home may be held, which lasts until {@link #limitAfterStop}. */
+    boolean holdsAfterStop(NodeId home) {
         return limitNanos > 0
-                        && isGone(home)
-                        && !isReleased(home)
-                        && state.stays().mayHold(home)
-                ? limitAfterStop(home)
-                : 0;
+                && isGone(home)
+                && !isReleased(home)
+                && state.stays().mayHold(home)
+                && state.now() <= limitAfterStop(home);
     }
 
     /** Whether a home is remembered, has stopped, or has a successor. */
@@ -246,7 +241,7 @@ public final class SilentHomes {
         return state.stays().holdBeganAt(home) + limitNanos;
     }
 
-    private long limitOf(NodeId home) {
+    long limitOf(NodeId home) {
         return vouches.vouchedAt(home) + limitNanos;
     }
 
@@ -304,7 +299,8 @@ public final class SilentHomes {
                 .removeIf(each ->
                         vouches.vouchedAt(each.getKey()) > each.getValue() || now > limitAfterStop(each.getKey()));
         stopped.entrySet()
-                .removeIf(each -> vouches.heardAt(each.getKey()) > each.getValue() + LATE_BEATS.toNanos()
+                .removeIf(each -> vouches.heardAt(each.getKey()).stream()
+                                .anyMatch(at -> at > each.getValue() + LATE_BEATS.toNanos())
                         || (now > limitOf(each.getKey()) && state.homes().of(each.getKey()) == 0));
         for (NodeId home : vouches.silent(now, state.settings().homeDeadAfter())) {
             if (now <= limitOf(home) && isJudgedHere(home)) {
@@ -334,7 +330,7 @@ public final class SilentHomes {
      * sends no requests there.
      */
     private boolean isJudgedHere(NodeId home) {
-        return linked.known().contains(home) || (vouches.heardAt(home) != 0 && linked.mayInclude(home.name()));
+        return linked.known().contains(home) || (vouches.heardAt(home).isPresent() && linked.mayInclude(home.name()));
     }
 
     private void judge(NodeId home, long now) {

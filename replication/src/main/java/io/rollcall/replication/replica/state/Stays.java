@@ -295,7 +295,7 @@ public final class Stays {
     public boolean awaitTakeover(InstanceRecord winner, InstanceRecord loser) {
         NodeId running = loser.version().home();
         // A push can arrive before the first beat of its sender.
-        boolean mayRun = vouches.vouchedAt(running) == 0 || vouches.aliveUntil(running) > clock.now();
+        boolean mayRun = !vouches.knows(running) || vouches.aliveUntil(running) > clock.now();
         boolean isAwaited =
                 winner.isLive() && loser.isLive() && has(winner.version().home()) && !has(running) && mayRun;
         if (isAwaited) {

@@ -169,7 +169,8 @@ public final class VisibilityScan {
         aliveUntil.keySet().retainAll(live.hiddenHomes());
         boolean news = false;
         for (NodeId home : live.hiddenHomes()) {
-            long until = Math.max(vouches.aliveUntil(home), holds.heldUntil(home));
+            long alive = vouches.aliveUntil(home);
+            long until = Math.max(alive, holds.heldUntil(home).orElse(alive));
             Long before = aliveUntil.put(home, until);
             news |= before == null || before != until;
         }

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.record.Dot;
+import io.rollcall.replication.record.HoldState;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.OverrideRecord;
@@ -62,7 +63,7 @@ class PeerMessagesTest {
         hear(push(1, new Write.Whole(written(PEER, up("i"), 0, 1))));
         long hash = EncodedInstance.of(up("i")).contentHash();
         InstanceRecord evicted = buried("i", version(PEER, 0, true, 0), TombstoneReason.EVICT, new Dot(PEER, 2));
-        Write named = new Write.ByHash(key("i"), version(THIRD, 1, false, hash), new Dot(PEER, 3), 0);
+        Write named = new Write.ByHash(key("i"), version(THIRD, 1, false, hash), new Dot(PEER, 3), 0, HoldState.NONE);
         PeerStreams.Received received = hear(push(2, new Write.Whole(evicted), named));
 
         assertThat(received.gap()).isTrue();
@@ -102,8 +103,8 @@ class PeerMessagesTest {
     void a_content_that_is_here_need_not_be_sent() {
         node.register(saying(up("i"), "hello"));
         long hash = node.shown("i").encoded().contentHash();
-        PeerStreams.Received received =
-                hear(push(1, new Write.ByHash(key("i"), version(PEER, 7, false, hash), new Dot(PEER, 1), 0)));
+        PeerStreams.Received received = hear(push(
+                1, new Write.ByHash(key("i"), version(PEER, 7, false, hash), new Dot(PEER, 1), 0, HoldState.NONE)));
         assertThat(received.unknownContents()).isEmpty();
         assertThat(received.gap()).isFalse();
         assertThat(node.said("i").metadata()).containsEntry("says", "hello");

@@ -7,6 +7,7 @@ import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.sim.Chance;
 import io.rollcall.replication.sim.Cluster;
 import io.rollcall.replication.sim.FleetClient;
+import io.rollcall.replication.sim.HoldWrites;
 import io.rollcall.replication.sim.Kernel;
 import io.rollcall.replication.sim.Machine;
 import io.rollcall.replication.sim.Network;
@@ -50,6 +51,7 @@ final class MixedScenario {
 
     private final Kernel kernel = new Kernel();
     private final Trace trace;
+    private final long seed;
     private final Chance chance;
     private final boolean gaps;
     private final Network network;
@@ -72,6 +74,7 @@ final class MixedScenario {
         kernel.limit(MOST_EVENTS);
         trace.clock(kernel::now);
         this.trace = trace;
+        this.seed = seed;
         this.chance = new Chance(seed);
         this.gaps = chance.of(0.4);
         this.network = new Network(kernel, chance.fork(), trace);
@@ -107,14 +110,22 @@ final class MixedScenario {
         for (int number = 0; number < chance.oneOf(3, 8); number++) {
             join("i" + number);
         }
+        HoldWrites holds =
+                new HoldWrites(cluster, fleet.stream().map(MixedClient::key).toList(), seed);
+        holds.start();
         faultsGoOn();
         kernel.runFor(CHAOS);
+        holds.end();
         calm();
         kernel.runFor(CALM.minus(LAST_LOOK));
         long before = mixed.items();
         kernel.runFor(LAST_LOOK);
         requireNoCircles(mixed.items() - before);
         requireSame();
+        holds.requireEnded(fleet.stream()
+                .filter(MixedClient::isAlive)
+                .map(MixedClient::key)
+                .toList());
         ours.forEach(site -> count(site.machine().life()));
         return new Report(mixed.items(), counters);
     }

@@ -47,6 +47,8 @@ public enum Rule {
     LIVING_STAY("-"),
     /** An instance has the last drain and weight of its own process, through restarts and late writes. */
     SETTINGS_LAST("-"),
+    /** After the faults, all nodes have the same holds, and none for an instance that renews. */
+    HOLDS_END("-"),
     /** Production code throws no exception. */
     NO_EXCEPTION("-");
 

@@ -2,6 +2,7 @@ package io.rollcall.replication.sim.rules;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.record.Dot;
+import io.rollcall.replication.record.HoldState;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.RegistryRecord;
@@ -167,7 +168,8 @@ public final class WriteLog {
             return instance.dot() + " " + instance.version()
                     + (instance.encoded() == null
                             ? " " + instance.reason()
-                            : " " + instance.encoded().instance().metadata());
+                            : " " + instance.encoded().instance().metadata()
+                                    + (instance.hold().equals(HoldState.NONE) ? "" : " " + instance.hold()));
         }
         return String.valueOf(record);
     }

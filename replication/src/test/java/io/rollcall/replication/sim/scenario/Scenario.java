@@ -10,6 +10,7 @@ import io.rollcall.replication.sim.Chance;
 import io.rollcall.replication.sim.Cluster;
 import io.rollcall.replication.sim.Doors;
 import io.rollcall.replication.sim.FleetClient;
+import io.rollcall.replication.sim.HoldWrites;
 import io.rollcall.replication.sim.Kernel;
 import io.rollcall.replication.sim.Machine;
 import io.rollcall.replication.sim.Network;
@@ -49,6 +50,7 @@ final class Scenario {
     private final Referee referee;
     private final Faults faults;
     private final MovingEntries moving;
+    private final HoldWrites holds;
     private final Chance chance;
     private final Map<String, Long> counters = new TreeMap<>();
 
@@ -87,6 +89,8 @@ final class Scenario {
         this.referee = new Referee(cluster, fleet, log);
         this.faults = new Faults(cluster, network, doors, fleet, plan, chance.fork(), trace);
         this.moving = new MovingEntries(cluster, plan, chance.fork(), trace);
+        this.holds =
+                new HoldWrites(cluster, fleet.stream().map(FleetClient::key).toList(), seed);
         cluster.onEnd(life -> add(life.replica().counters().byLabel()));
     }
 
@@ -157,6 +161,7 @@ final class Scenario {
                 kernel.after((long) (chance.between(0, 1) * FleetClient.BEAT.toNanos()), null, () -> beat(client)));
         faults.start();
         moving.start();
+        holds.start();
     }
 
     private void beat(FleetClient client) {
@@ -182,6 +187,7 @@ final class Scenario {
                         .orElse(0)));
         faults.end();
         moving.settle();
+        holds.end();
     }
 
     private void nowAndThen() {
@@ -250,6 +256,10 @@ final class Scenario {
             kernel.runFor(Duration.ofSeconds(1));
         }
         becomesSame(5);
+        holds.requireEnded(fleet.stream()
+                .filter(FleetClient::isAlive)
+                .map(FleetClient::key)
+                .toList());
         referee.shownAsSaid();
         referee.overridesAgree();
         referee.keptElsewhere(moving.keys(), InstanceStatus.DOWN);

@@ -1,6 +1,7 @@
 package io.rollcall.server.cli.instances;
 
 import io.rollcall.client.model.Destination;
+import io.rollcall.replication.record.HoldReason;
 import io.rollcall.server.api.ListedInstance;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.console.PrintedText;
@@ -8,7 +9,6 @@ import io.rollcall.server.cli.remote.InstanceClient;
 import io.rollcall.server.cli.remote.MaintenanceNotes;
 import io.rollcall.server.diagnosis.why.InstanceFacts;
 import io.rollcall.server.platform.logging.Words;
-import io.rollcall.server.registry.holds.HoldReason;
 import java.io.PrintWriter;
 import java.util.List;
 import picocli.CommandLine.Command;

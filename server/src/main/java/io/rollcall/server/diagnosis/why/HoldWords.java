@@ -1,7 +1,7 @@
 package io.rollcall.server.diagnosis.why;
 
+import io.rollcall.replication.record.HoldReason;
 import io.rollcall.server.api.ListedInstance;
-import io.rollcall.server.registry.holds.HoldReason;
 import java.util.Optional;
 
 /** Puts the evidence against a held instance into words. */

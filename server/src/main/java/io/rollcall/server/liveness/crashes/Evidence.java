@@ -1,8 +1,8 @@
 package io.rollcall.server.liveness.crashes;
 
 import io.rollcall.client.model.LeaseTerms;
+import io.rollcall.replication.record.HoldReason;
 import io.rollcall.server.platform.network.PortConnector;
-import io.rollcall.server.registry.holds.HoldReason;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,12 +2,12 @@ package io.rollcall.server.liveness.crashes;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.replication.record.HoldReason;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.config.checks.CheckMetadata;
 import io.rollcall.server.platform.network.PortConnector;
-import io.rollcall.server.registry.holds.HoldReason;
 import io.rollcall.server.registry.holds.Holds;
 import io.rollcall.server.registry.holds.PortFindings;
 import java.time.Duration;

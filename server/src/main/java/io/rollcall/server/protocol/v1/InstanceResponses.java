@@ -8,6 +8,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.raft.entry.PersistentEntry;
+import io.rollcall.replication.record.HoldReason;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.api.Documents;
 import io.rollcall.server.api.InstanceDocument;
@@ -20,8 +21,8 @@ import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.registry.Mode;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.health.CheckState;
-import io.rollcall.server.registry.holds.HoldReason;
 import io.rollcall.server.registry.holds.Liveness;
+import io.rollcall.server.registry.holds.SkipRule;
 import io.rollcall.server.registry.read.CallerList;
 import io.rollcall.server.registry.read.RegistryReader;
 import jakarta.ws.rs.core.Response;
@@ -116,7 +117,7 @@ public final class InstanceResponses {
             return "It still gets calls, because this node is cut off from most nodes.";
         }
         return "It still gets calls. They stop once it has been held for "
-                + Words.time(reason.waitBeforeSkip(stored))
+                + Words.time(SkipRule.waitBeforeSkip(reason, stored))
                 + " while at least half of the instances with its version and virtual addresses renew."
                 + node.outages()
                         .verdicts()

@@ -9,7 +9,6 @@ import io.rollcall.server.platform.config.Fallbacks;
 import io.rollcall.server.registry.holds.Census;
 import io.rollcall.server.registry.holds.HoldEvidence;
 import io.rollcall.server.registry.holds.Holds;
-import io.rollcall.server.registry.holds.SkipWait;
 import io.rollcall.server.registry.holds.Skipping;
 import io.rollcall.server.registry.holds.SkippingViews;
 import io.rollcall.server.registry.selectors.RuleTarget;
@@ -95,8 +94,8 @@ public final class ComposedViews {
                 : Optional.empty();
     }
 
-    public @Nullable SkipWait waitOf(InstanceKey key) {
-        return skipping.waitOf(key);
+    public SkippingViews skipping() {
+        return skipping;
     }
 
     public Holds holds() {
@@ -104,11 +103,11 @@ public final class ComposedViews {
     }
 
     /** See {@link SkippingViews#update}. */
-    public boolean updateHolds(
-            Map<StoredName, HoldEvidence> evidence, Skipping when, Map<StoredName, Map<String, SkipWait>> inherited) {
-        boolean hasChanged = skipping.update(evidence, when, inherited, this::isReplaced);
+    public List<InstanceKey> updateHolds(
+            Map<StoredName, HoldEvidence> evidence, Skipping when, Set<InstanceKey> judged) {
+        List<InstanceKey> unwritten = skipping.update(evidence, when, judged, this::isReplaced);
         borrowed.doubt(before -> before.withHolds(holds()));
-        return hasChanged;
+        return unwritten;
     }
 
     /** Takes the targets of all maintenance rules. The caller must hold no lock of the publisher. */

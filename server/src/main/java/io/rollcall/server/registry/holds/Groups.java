@@ -3,6 +3,7 @@ package io.rollcall.server.registry.holds;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.Sha256;
+import io.rollcall.replication.record.HoldReason;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.registry.view.ApplicationChange;
 import io.rollcall.server.registry.view.ApplicationView;
@@ -34,7 +35,7 @@ final class Groups {
     private HoldEvidence evidence = HoldEvidence.NONE;
 
     /** A held instance in any status. */
-    record Held(long group, boolean isUp, boolean isCertain, HoldReason reason, long waitNanos) {}
+    record Held(long group, boolean isUp, HoldReason reason, long waitNanos) {}
 
     /** By id. The next update changes this map. */
     Map<String, Held> held() {
@@ -58,7 +59,7 @@ final class Groups {
         if (Objects.equals(now, application) && nowKnown.equals(evidence)) {
             return false;
         }
-        Set<String> changed = IdSets.differing(evidence.uncertain(), nowKnown.uncertain());
+        Set<String> changed = IdSets.differing(evidence.unconfirmed(), nowKnown.unconfirmed());
         IdSets.differing(evidence.held().entrySet(), nowKnown.held().entrySet())
                 .forEach(each -> changed.add(each.getKey()));
         changed.addAll(ApplicationChange.ids(application, now));
@@ -81,7 +82,6 @@ final class Groups {
         }
         long group = group(instance.encoded());
         boolean isUp = instance.status() == InstanceStatus.UP;
-        boolean isCertain = !evidence.uncertain().contains(id);
         HoldReason reason = evidence.held().get(id);
         if (reason != null && instance.kind().expires()) {
             held.put(
@@ -89,12 +89,11 @@ final class Groups {
                     new Held(
                             group,
                             isUp,
-                            isCertain,
                             reason,
-                            reason.waitBeforeSkip(instance).toNanos()));
+                            SkipRule.waitBeforeSkip(reason, instance).toNanos()));
         } else if (isUp) {
             add(living, group, sign);
-            if (isCertain && !instance.isRemembered()) {
+            if (!evidence.unconfirmed().contains(id) && !instance.isRemembered()) {
                 add(renewing, group, sign);
             }
         }

@@ -2,6 +2,7 @@ package io.rollcall.server.registry.holds;
 
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.internal.StatusCounts;
+import io.rollcall.replication.record.HoldReason;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.registry.view.ApplicationView;
 import java.util.Map;
@@ -20,19 +21,8 @@ public record HeldIds(Map<String, HoldReason> reasons, Set<String> skipped) {
         return reasons.keySet();
     }
 
-    /** Gives the same result for an own instance and for its form in the list of callers. */
     public Liveness liveness(LiveInstance instance) {
-        if (instance.isSkipped()) {
-            return Liveness.SKIPPED;
-        }
-        if (instance.status() != InstanceStatus.UP) {
-            return Liveness.NOT_UP;
-        }
-        String id = instance.key().id();
-        if (reasons.containsKey(id)) {
-            return skipped.contains(id) ? Liveness.SKIPPED : Liveness.HELD;
-        }
-        return instance.isRemembered() ? Liveness.REMEMBERED : Liveness.CONFIRMED;
+        return Liveness.of(instance, this);
     }
 
     /** Counts the instances of one of the {@link ApplicationView#sources}. Visits only the held ones. */

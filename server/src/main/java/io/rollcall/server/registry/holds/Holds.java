@@ -1,6 +1,7 @@
 package io.rollcall.server.registry.holds;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.replication.record.HoldReason;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.registry.view.ApplicationView;

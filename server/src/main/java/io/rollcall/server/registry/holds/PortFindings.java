@@ -1,6 +1,7 @@
 package io.rollcall.server.registry.holds;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.replication.record.HoldReason;
 import java.util.Map;
 import java.util.Set;
 

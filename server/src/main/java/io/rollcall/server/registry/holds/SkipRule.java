@@ -1,5 +1,7 @@
 package io.rollcall.server.registry.holds;
 
+import io.rollcall.replication.record.HoldReason;
+import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.registry.holds.Groups.Held;
 import io.rollcall.server.registry.view.ApplicationView;
 import java.time.Duration;
@@ -7,6 +9,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p>After the wait, the skip lasts as long as the hold. It is only suspended while the whole group is held.
  * Guarded by {@link SkippingViews}.
  */
-final class SkipRule {
+public final class SkipRule {
     /** A skipped instance counts in its group for this long, or a spreading partition could leave one instance with all calls. */
     private static final long COUNTED_NANOS = Duration.ofMinutes(10).toNanos();
 
@@ -33,16 +36,18 @@ final class SkipRule {
 
     private Set<String> skipped = Set.of();
     private Set<String> changed = new HashSet<>();
-    private Start start = Start.AFTER_WAIT;
+    private Set<String> unwritten = Set.of();
+    private Skipping skipping = Skipping.ON;
 
     /** Whether the result stays the same until an input changes. */
     private boolean isSettled;
 
-    /** When a skip without a conclusive reason begins. */
-    enum Start {
-        AT_ONCE,
-        AFTER_WAIT,
-        NEVER
+    /** For how long half of its group must renew before an instance without a conclusive reason is skipped. */
+    public static Duration waitBeforeSkip(HoldReason reason, LiveInstance instance) {
+        long halfLease = instance.lease().duration().toMillis() / 2;
+        long twoThirdsOfInterval = instance.encoded().lease().renewalSeconds() * 2_000L / 3;
+        return Duration.ofMillis(
+                reason == HoldReason.UNREACHABLE ? Math.min(twoThirdsOfInterval, halfLease) : halfLease);
     }
 
     /** The result never changes, so callers may keep it. */
@@ -57,37 +62,23 @@ final class SkipRule {
         return ids;
     }
 
-    int finishedWaits() {
-        return waited.size();
+    /** The ids whose wait is over, although their records did not say so at the last advance. */
+    Set<String> unwritten() {
+        return unwritten;
     }
 
-    @Nullable
-    SkipWait waitOf(String id, long nanos) {
-        Long since = waitingSince.get(id);
-        return since == null ? null : new SkipWait(Duration.ofNanos(nanos - since), waited.contains(id));
-    }
-
-    /**
-     * Begins and ends waits and skips.
-     *
-     * @param inherited the waits that began at a peer or before a restart, by id
-     */
-    void advance(
-            @Nullable ApplicationView now,
-            HoldEvidence known,
-            Start nowStart,
-            Map<String, SkipWait> inherited,
-            long nanos) {
-        if (!groups.update(now, known) && isSettled && start == nowStart && inherited.isEmpty()) {
+    /** Begins and ends waits and skips. */
+    void advance(@Nullable ApplicationView now, HoldEvidence known, Skipping when, long nanos) {
+        if (!groups.update(now, known) && isSettled && skipping == when) {
             return;
         }
-        start = nowStart;
-        inherited.forEach((id, wait) -> {
-            waitingSince.put(id, nanos - wait.elapsed().toNanos());
-            if (wait.isOver()) {
-                waited.add(id);
+        skipping = when;
+        for (String id : known.waited()) {
+            Held held = groups.held().get(id);
+            if (held != null && waited.add(id)) {
+                waitingSince.put(id, nanos - held.waitNanos());
             }
-        });
+        }
         forgetUnheld();
         Map<Long, Integer> counted = countHeld(nanos);
         groups.held().forEach((id, held) -> {
@@ -95,6 +86,7 @@ final class SkipRule {
                 advanceWait(id, held, counted.getOrDefault(held.group(), 0), nanos);
             }
         });
+        unwritten = waited.stream().filter(id -> !known.waited().contains(id)).collect(Collectors.toSet());
         isSettled = waited.size() == groups.held().size()
                 || groups.held().entrySet().stream()
                         .allMatch(each -> !waitingSince.containsKey(each.getKey())
@@ -133,15 +125,15 @@ final class SkipRule {
     private void advanceWait(String id, Held held, int heldInGroup, long nanos) {
         int renewing = groups.renewing(held.group());
         boolean mayWait =
-                switch (start) {
+                switch (skipping) {
                     case AT_ONCE -> true;
-                    case AFTER_WAIT -> renewing > 0 && 2 * renewing >= groups.living(held.group()) + heldInGroup;
-                    case NEVER -> false;
+                    case ON -> renewing > 0 && 2 * renewing >= groups.living(held.group()) + heldInGroup;
+                    case CUT_OFF, NEVER -> false;
                 };
-        if (!mayWait || !held.isCertain() || held.reason().isConclusive()) {
+        if (!mayWait || held.reason().isConclusive()) {
             waitingSince.remove(id);
         } else if (nanos - waitingSince.computeIfAbsent(id, first -> nanos) >= held.waitNanos()
-                || start == Start.AT_ONCE) {
+                || skipping == Skipping.AT_ONCE) {
             waited.add(id);
         }
     }
@@ -151,7 +143,7 @@ final class SkipRule {
         groups.held().forEach((id, held) -> {
             boolean needsNoWait = waited.contains(id) || held.reason() == HoldReason.REOPENED;
             boolean isDue = held.reason().isConclusive() || (needsNoWait && groups.living(held.group()) > 0);
-            if (isDue && held.isUp() && held.isCertain()) {
+            if (isDue && held.isUp()) {
                 now.add(id);
             }
         });

@@ -3,12 +3,13 @@ package io.rollcall.server.registry.holds;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.StoredName;
-import io.rollcall.server.registry.holds.SkipRule.Start;
 import io.rollcall.server.registry.view.RegistryView;
 import io.rollcall.server.registry.view.ViewPublisher;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -36,6 +37,7 @@ public final class SkippingViews {
     /** The namespaces of {@link #rules}. There, any change of the list can resume a skip. Guarded by this. */
     private Set<Namespace> withRules = Set.of();
 
+    private final Set<InstanceKey> arrivals = ConcurrentHashMap.newKeySet();
     private volatile Holds holds = Holds.NONE;
 
     private record Both(SkippingView own, SkippingView lent) {}
@@ -50,10 +52,17 @@ public final class SkippingViews {
         return holds;
     }
 
-    /** Null if the instance is not held, or its wait has not begun. */
-    public synchronized @Nullable SkipWait waitOf(InstanceKey key) {
-        SkipRule rule = rules.get(StoredName.of(key));
-        return rule == null ? null : rule.waitOf(key.id(), publisher.nanos());
+    /**
+     * Skips an instance until an update has judged it, so that no reader gets it in between. Call it before the instance is
+     * listed. It takes no lock.
+     */
+    public void skipUntilUpdate(InstanceKey key) {
+        arrivals.add(key);
+    }
+
+    /** Returns these instances. The caller must take them before the evidence of its update. */
+    public Set<InstanceKey> skippedUntilUpdate() {
+        return new HashSet<>(arrivals);
     }
 
     public RegistryView own(Namespace namespace) {
@@ -76,82 +85,84 @@ public final class SkippingViews {
     }
 
     private @Nullable Both current(Namespace namespace) {
+        // In this order, because an update puts an arrival into the views before it forgets it.
+        boolean hasArrivals = !arrivals.isEmpty();
         Both both = views.isEmpty() ? null : views.get(namespace);
-        return both == null
-                        || (both.own.source().equals(publisher.own(namespace))
-                                && both.lent.source().equals(lent.apply(namespace)))
-                ? both
-                : rebuild(namespace, Set.of());
+        boolean isCurrent = both == null
+                ? !hasArrivals
+                : both.own.source().equals(publisher.own(namespace))
+                        && both.lent.source().equals(lent.apply(namespace));
+        return isCurrent ? both : rebuild(namespace, Set.of(), Set.of());
     }
 
-    /** @param advanced the applications whose holds have changed, without the namespace */
-    private synchronized @Nullable Both rebuild(Namespace namespace, Set<String> advanced) {
+    /**
+     * @param advanced the applications whose holds have changed, without the namespace
+     * @param judged the arrivals that the rules know
+     */
+    private synchronized @Nullable Both rebuild(Namespace namespace, Set<String> advanced, Set<InstanceKey> judged) {
         RegistryView nowLent = lent.apply(namespace);
         RegistryView own = publisher.own(namespace);
         Both before = views.getOrDefault(namespace, new Both(SkippingView.of(own), SkippingView.of(nowLent)));
         Set<String> names = own.partsChangedSince(before.own.source());
+        Map<String, Set<String>> arrived = arrivals.stream()
+                .filter(key -> namespace.contains(key) && !judged.contains(key))
+                .collect(Collectors.groupingBy(
+                        key -> StoredName.of(key).shown(),
+                        Collectors.mapping(InstanceKey::id, Collectors.toCollection(HashSet::new))));
         names.addAll(advanced);
+        names.addAll(arrived.keySet());
         Map<String, Set<String>> skips = new HashMap<>();
         for (String name : names) {
             SkipRule rule = rules.get(StoredName.of(namespace, name));
             if (rule != null) {
                 rule.recheck(own.applications().get(name));
             }
-            skips.put(name, rule == null ? Set.of() : rule.skipped());
+            Set<String> ids = rule == null ? Set.of() : rule.skipped();
+            if (arrived.containsKey(name)) {
+                arrived.get(name).addAll(ids);
+            }
+            skips.put(name, arrived.getOrDefault(name, ids));
         }
         Both next = new Both(before.own.next(own, skips), before.lent.next(nowLent, skips));
         Both shown = next.own.skipped().isEmpty() ? new Both(SkippingView.of(own), SkippingView.of(nowLent)) : next;
-        return views.compute(namespace, (same, old) -> withRules.contains(namespace) ? shown : null);
+        return views.compute(
+                namespace, (same, old) -> withRules.contains(namespace) || !arrived.isEmpty() ? shown : null);
     }
 
     /**
      * Replaces the holds, and tells readers of each skip that begins or ends. One thread at a time must call this at least
      * once a second while any instance is held, without a lock of the publisher.
      *
-     * @param inherited the waits that began at a peer or before a restart
-     * @param isReplaced whether callers get another source's instances in place of an application's own. The held ones then
-     *     count as skipped, or the first instance that returns would bring the dead ones back
-     * @return whether a hold or a skip has changed
+     * @param judged the result of {@link #skippedUntilUpdate}
+     * @param isReplaced whether callers get another source's instances in place of an application's own
+     * @return the instances whose wait is over, although their records do not say so
      */
-    public boolean update(
+    public List<InstanceKey> update(
             Map<StoredName, HoldEvidence> evidence,
             Skipping skipping,
-            Map<StoredName, Map<String, SkipWait>> inherited,
+            Set<InstanceKey> judged,
             Predicate<StoredName> isReplaced) {
-        Holds before = holds;
-        int finishedBefore = finishedWaits();
+        List<InstanceKey> unwritten = new ArrayList<>();
         Set<StoredName> ruled = skipping == Skipping.NEVER ? Set.of() : evidence.keySet();
         for (StoredName name : ruled) {
-            Start usual = isReplaced.test(name) ? Start.AT_ONCE : Start.AFTER_WAIT;
-            advance(
-                    name,
-                    evidence.getOrDefault(name, HoldEvidence.NONE),
-                    skipping == Skipping.CUT_OFF ? Start.NEVER : usual,
-                    inherited.getOrDefault(name, Map.of()));
+            Skipping when = skipping == Skipping.ON && isReplaced.test(name) ? Skipping.AT_ONCE : skipping;
+            advance(name, evidence.getOrDefault(name, HoldEvidence.NONE), when)
+                    .forEach(id -> unwritten.add(new InstanceKey(name.text(), id)));
         }
-        publish(evidence, ruled).forEach(publisher::republish);
-        return !holds.equals(before) || finishedWaits() != finishedBefore;
-    }
-
-    private synchronized int finishedWaits() {
-        return rules.values().stream().mapToInt(SkipRule::finishedWaits).sum();
+        publish(evidence, ruled, judged).forEach(publisher::republish);
+        return unwritten;
     }
 
     /** Takes the monitor for one application only, because a new rule decodes all instances. */
-    private synchronized void advance(
-            StoredName name, HoldEvidence known, Start start, Map<String, SkipWait> inherited) {
-        rules.computeIfAbsent(name, first -> new SkipRule())
-                .advance(
-                        publisher.own(name.namespace()).applications().get(name.text()),
-                        known,
-                        start,
-                        inherited,
-                        publisher.nanos());
+    private synchronized Set<String> advance(StoredName name, HoldEvidence known, Skipping when) {
+        SkipRule rule = rules.computeIfAbsent(name, first -> new SkipRule());
+        rule.advance(publisher.own(name.namespace()).applications().get(name.text()), known, when, publisher.nanos());
+        return rule.unwritten();
     }
 
     /** Updates the views and the holds from the rules, and returns the ids whose skips have changed. */
     private synchronized Map<StoredName, Set<String>> publish(
-            Map<StoredName, HoldEvidence> evidence, Set<StoredName> ruled) {
+            Map<StoredName, HoldEvidence> evidence, Set<StoredName> ruled, Set<InstanceKey> judged) {
         Map<StoredName, Set<String>> changed = new TreeMap<>(Comparator.comparing(StoredName::text));
         Map<Namespace, Set<String>> advanced = new HashMap<>();
         rules.forEach((name, rule) -> {
@@ -166,7 +177,13 @@ public final class SkippingViews {
         });
         rules.keySet().retainAll(ruled);
         withRules = ruled.stream().map(StoredName::namespace).collect(Collectors.toSet());
-        advanced.forEach(this::rebuild);
+        for (InstanceKey key : judged) {
+            StoredName name = StoredName.of(key);
+            advanced.computeIfAbsent(name.namespace(), first -> new HashSet<>()).add(name.shown());
+            changed.computeIfAbsent(name, first -> new HashSet<>()).add(key.id());
+        }
+        advanced.forEach((namespace, names) -> rebuild(namespace, names, judged));
+        judged.forEach(arrivals::remove);
         Map<StoredName, HeldIds> next = new HashMap<>();
         evidence.forEach((name, known) -> {
             SkipRule rule = rules.get(name);

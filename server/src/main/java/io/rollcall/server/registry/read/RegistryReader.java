@@ -14,8 +14,8 @@ import io.rollcall.server.registry.format.InstanceJson;
 import io.rollcall.server.registry.holds.Census;
 import io.rollcall.server.registry.holds.HoldEvidence;
 import io.rollcall.server.registry.holds.Holds;
-import io.rollcall.server.registry.holds.SkipWait;
 import io.rollcall.server.registry.holds.Skipping;
+import io.rollcall.server.registry.holds.SkippingViews;
 import io.rollcall.server.registry.view.BlockCache;
 import io.rollcall.server.registry.view.ViewPublisher;
 import io.rollcall.server.registry.view.changes.ChangeFeed;
@@ -26,7 +26,6 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.ToLongBiFunction;
 import java.util.function.ToLongFunction;
-import org.jspecify.annotations.Nullable;
 
 /** The entry to all reads of the registry. It keeps their caches and pins within the heap budget. Thread-safe. */
 public final class RegistryReader {
@@ -111,15 +110,14 @@ public final class RegistryReader {
         return views.remotes();
     }
 
-    /** See {@code SkippingViews.waitOf}. */
-    public @Nullable SkipWait waitOf(InstanceKey key) {
-        return views.waitOf(key);
+    public SkippingViews skipping() {
+        return views.skipping();
     }
 
     /** See {@link ComposedViews#updateHolds}. */
-    public boolean updateHolds(
-            Map<StoredName, HoldEvidence> evidence, Skipping when, Map<StoredName, Map<String, SkipWait>> inherited) {
-        return views.updateHolds(evidence, when, inherited);
+    public List<InstanceKey> updateHolds(
+            Map<StoredName, HoldEvidence> evidence, Skipping when, Set<InstanceKey> judged) {
+        return views.updateHolds(evidence, when, judged);
     }
 
     public Holds holds() {

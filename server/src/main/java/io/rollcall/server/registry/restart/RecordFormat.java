@@ -5,6 +5,8 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.record.DigestKey;
 import io.rollcall.replication.record.Dot;
+import io.rollcall.replication.record.HoldReason;
+import io.rollcall.replication.record.HoldState;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.OverrideRecord;
@@ -67,6 +69,7 @@ final class RecordFormat {
             // Release 8 stops reading here.
             if (instance != null) {
                 out.writeLong(instance.process());
+                write(out, instance.hold());
             }
         });
     }
@@ -91,9 +94,36 @@ final class RecordFormat {
                 : new OverrideRecord(key, readName(in, InstanceStatus.class), in.getLong(), readDot(in));
         if (instance != null && in.hasRemaining()) {
             instance = new InstanceRecord(
-                    key, instance.version(), statement, instance.reason(), instance.dot(), in.getLong());
+                    key, instance.version(), statement, instance.reason(), instance.dot(), in.getLong(), readHold(in));
         }
         return new KeyRecords(key, instance, override);
+    }
+
+    private static void write(DataOutputStream out, HoldState hold) throws IOException {
+        out.writeBoolean(!hold.equals(HoldState.NONE));
+        if (!hold.equals(HoldState.NONE)) {
+            writeName(out, hold.reason());
+            out.writeLong(hold.number());
+            out.writeBoolean(hold.isPortOpen());
+            writeName(out, hold.conclusion());
+            out.writeBoolean(hold.origin() != null);
+            if (hold.origin() != null) {
+                write(out, hold.origin());
+            }
+        }
+    }
+
+    private HoldState readHold(ByteBuffer in) {
+        if (!in.hasRemaining() || in.get() == 0) {
+            return HoldState.NONE;
+        }
+        String reason = readText(in);
+        return new HoldState(
+                in.getLong(),
+                reason.isEmpty() ? null : HoldReason.named(reason),
+                in.get() != 0,
+                HoldState.Conclusion.named(readText(in)),
+                in.get() == 0 ? null : readDot(in));
     }
 
     static String encode(Commit commit) throws IOException {

@@ -254,7 +254,7 @@ class DeadHostsTest {
         fleet.kill(atA);
         fleet.pass(140);
         node("b").stop();
-        fleet.cluster.isolateAtQuestion(node("b"), "held-anywhere");
+        fleet.cluster.isolateAtQuestion(node("b"), "knows-registry");
         LocalNode b = node("b").start();
         fleet.pass(3);
         fleet.cluster.heal();
@@ -296,7 +296,7 @@ class DeadHostsTest {
     }
 
     @Test
-    void nodes_stop_skipping_the_instances_of_a_home_that_none_can_call() {
+    void nodes_follow_the_holds_of_a_home_that_none_can_call() {
         skipInstancesOfA();
 
         fleet.cluster.blockCalls(node("b"), node("a"));
@@ -304,8 +304,7 @@ class DeadHostsTest {
         fleet.renewAt("a", atA.subList(0, 1));
         fleet.pass(7);
 
-        fleet.assertOperatorsSee(SKIPPED, List.of(), "b", "c");
-        fleet.assertOperatorsSee(SKIPPED, atA.subList(1, MANY), "a");
+        fleet.assertOperatorsSee(SKIPPED, atA.subList(1, MANY));
     }
 
     @Test

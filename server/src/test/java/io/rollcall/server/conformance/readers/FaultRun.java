@@ -251,13 +251,8 @@ final class FaultRun implements AutoCloseable {
         boolean isIncoming = random.nextBoolean();
         cluster.members().stream()
                 .filter(peer -> !peer.equals(node))
-                .forEach(peer -> blockCalls(isIncoming ? peer : node, isIncoming ? node : peer));
+                .forEach(peer -> cluster.blockCalls(isIncoming ? peer : node, isIncoming ? node : peer));
         excuseUnknownRoutes();
-    }
-
-    private void blockCalls(VirtualNode caller, VirtualNode called) {
-        cluster.blockCalls(caller, called);
-        truth.cannotCall(caller, called);
     }
 
     private void excuseUnknownRoutes() {

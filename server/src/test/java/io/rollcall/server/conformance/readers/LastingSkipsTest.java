@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.replication.record.HoldReason;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.conformance.readers.crashes.OperatorView;
 import io.rollcall.server.liveness.ClusterHolds;
 import io.rollcall.server.node.VirtualNode;
-import io.rollcall.server.registry.holds.HoldReason;
 import io.rollcall.server.registry.holds.PortFindings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -118,8 +118,9 @@ class LastingSkipsTest {
 
         fleet.cluster.heal();
         fleet.cluster.time.passUntil(() -> OperatorView.at(node("c")).states().containsKey(dead.get(0)));
-        fleet.pass(Truth.LAG);
 
+        fleet.assertOperatorsSee(SKIPPED, dead, "c");
+        fleet.pass(Truth.LAG);
         assertSkippedFor(3);
     }
 
@@ -161,7 +162,7 @@ class LastingSkipsTest {
 
     @Test
     @Tag("system")
-    void an_outdated_node_takes_the_skips_from_the_files_of_peers_that_start_with_it() {
+    void an_outdated_node_takes_the_skips_from_the_lists_of_peers_that_start_with_it() {
         node("c").stop();
         skipDead();
         node("a").kill();
@@ -187,7 +188,7 @@ class LastingSkipsTest {
     }
 
     @Test
-    void later_holds_of_a_node_with_a_new_disk_do_not_outdate_the_file_of_a_peer() {
+    void later_holds_of_a_node_with_a_new_disk_do_not_outdate_the_list_of_a_peer() {
         skipDead();
         startAloneWithNewDisk("b");
         List<String> crashed = fleet.add("b", 1);
@@ -205,18 +206,14 @@ class LastingSkipsTest {
         skipDead();
         node("a").evictHeld();
         fleet.cluster.time.passUntil(() -> node("a").local().registry.registered(Fleet.key(dead.get(0))) == null);
-        // Each finding updates the holds at once, and saves them.
-        findAt("a", Map.of());
-        fleet.cluster.time.pass(Duration.ofMillis(50));
-        findAt("a", Map.of(Fleet.key(other), HoldReason.UNREACHABLE));
-        fleet.cluster.time.pass(Duration.ofMillis(50));
+        fleet.cluster.time.pass(Duration.ofMillis(100));
         fleet.cluster.members().forEach(VirtualNode::kill);
 
         fleet.cluster.time.passUntil(node("a").start().node::mayBeRead);
 
-        assertThat(OperatorView.at(node("a")).states())
-                .containsKey(other)
-                .doesNotContainKeys(dead.toArray(String[]::new));
+        Map<String, OperatorView.State> states = OperatorView.at(node("a")).states();
+        assertThat(states).containsKey(other);
+        assertThat(dead).allMatch(each -> states.getOrDefault(each, SKIPPED) == SKIPPED);
     }
 
     @Test
@@ -235,7 +232,7 @@ class LastingSkipsTest {
 
     @Test
     @Tag("system")
-    void an_outdated_file_hides_no_instance_that_has_renewed_since() {
+    void an_outdated_list_hides_no_instance_that_has_renewed_since() {
         skipDead();
         node("c").stop();
         fleet.renewAt("a", dead);
@@ -248,11 +245,11 @@ class LastingSkipsTest {
 
     @Test
     @Tag("system")
-    void a_node_with_a_damaged_file_starts_and_takes_the_skips_of_its_peers() throws IOException {
+    void a_node_with_a_damaged_file_of_release_8_starts_and_takes_the_skips_of_its_peers() throws IOException {
         skipDead();
         Path file = node("c").local().node.config().nodeFile("holds");
         node("c").stop();
-        Files.writeString(file, Files.readString(file).substring(0, 40));
+        Files.writeString(file, "{\"saved\":[\"ORD");
 
         startAndAssertFirstList("c", dead);
     }

@@ -114,9 +114,6 @@ final class Truth {
     private static final class End {
         private final ListRule rule;
 
-        /** The nodes that need not skip the instance in this fault. */
-        private final Set<VirtualNode> excused = new HashSet<>();
-
         /** When the instance has gone, or counts as held. */
         private Deadline expired;
 
@@ -418,15 +415,6 @@ final class Truth {
                 .forEach(facts -> facts.skippers.add(node));
     }
 
-    /** A node skips no instance of a running home that it cannot ask. */
-    void cannotCall(VirtualNode caller, VirtualNode called) {
-        for (Facts facts : byAddress.values()) {
-            if (facts.end != null && facts.home.mayBe(called)) {
-                facts.end.excused.add(caller);
-            }
-        }
-    }
-
     void faultBegins() {
         lostInFault = 0;
         isDisturbed = true;
@@ -462,9 +450,6 @@ final class Truth {
         for (Facts facts : byAddress.values()) {
             facts.skippers.clear();
             facts.hasChangedSides = false;
-            if (facts.end != null) {
-                facts.end.excused.clear();
-            }
             if (mayRemember && facts.end != null && facts.end.expired.secondsAfterFault > 0) {
                 facts.end.expired.secondsAfterFault =
                         Math.max(facts.writer.staysSeconds(), FaultRun.RESTART_GRACE_SECONDS);
@@ -596,7 +581,7 @@ final class Truth {
         if (end != null && !end.mayBeHeld && end.expired.binds(node)) {
             return Optional.of(end.rule);
         }
-        if (end != null && end.skipped != null && end.skipped.binds(node) && !end.excused.contains(node)) {
+        if (end != null && end.skipped != null && end.skipped.binds(node)) {
             return Optional.of(ListRule.SKIPPED_GET_NO_CALLS);
         }
         Drain drain = facts.drain;

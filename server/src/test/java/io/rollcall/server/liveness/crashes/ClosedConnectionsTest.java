@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.wire.EurekaJson;
+import io.rollcall.replication.record.HoldReason;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.network.ClientConnection;
 import io.rollcall.server.platform.network.PortConnector.Result;
-import io.rollcall.server.registry.holds.HoldReason;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpConnection;
 import io.rollcall.testkit.RawRequest;

@@ -9,6 +9,8 @@ import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.Port;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.lease.ImportMark;
+import io.rollcall.replication.record.HoldReason;
+import io.rollcall.replication.record.Version;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.liveness.crashes.Workload.Program;
@@ -17,11 +19,11 @@ import io.rollcall.server.platform.memory.Allocations;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.platform.network.PortConnector.Result;
 import io.rollcall.server.protocol.v1.ClusterResource;
-import io.rollcall.server.registry.holds.HoldReason;
 import io.rollcall.testkit.Instances;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,6 +48,10 @@ class CrashDetectorTest {
 
     private Map<InstanceKey, HoldReason> held() {
         return node.node.liveness().crashes().findings().held();
+    }
+
+    private Version version() {
+        return Objects.requireNonNull(node.replica.holds().live(shop.key)).version();
     }
 
     private void passWithoutHold(int seconds) {
@@ -114,11 +120,11 @@ class CrashDetectorTest {
     void a_connect_ends_no_lease_or_drain_and_the_hold_goes_with_the_instance() {
         node.override(shop.key, InstanceStatus.OUT_OF_SERVICE);
         LiveInstance before = node.stored(shop.key);
-        long writes = node.replica.peering().lastSeq();
+        Version version = version();
         shop.kill();
         fleet.pass(85);
         assertThat(node.stored(shop.key)).isSameAs(before);
-        assertThat(node.replica.peering().lastSeq()).isEqualTo(writes);
+        assertThat(version()).isEqualTo(version);
         assertThat(shop.connects()).isEqualTo(5);
 
         node.cancel(shop.key);

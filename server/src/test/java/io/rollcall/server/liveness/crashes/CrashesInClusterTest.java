@@ -3,6 +3,7 @@ package io.rollcall.server.liveness.crashes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.replication.record.HoldReason;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.liveness.crashes.Workload.Program;
 import io.rollcall.server.node.VirtualCluster;
@@ -10,7 +11,6 @@ import io.rollcall.server.node.VirtualNode;
 import io.rollcall.server.outages.VerdictKind;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.network.PortConnector.Result;
-import io.rollcall.server.registry.holds.HoldReason;
 import io.rollcall.server.registry.holds.PortFindings;
 import java.nio.file.Path;
 import java.util.function.Consumer;

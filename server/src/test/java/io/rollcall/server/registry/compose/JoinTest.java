@@ -14,12 +14,14 @@ import io.rollcall.client.model.Vips;
 import io.rollcall.client.model.internal.Applications;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.replication.record.HoldReason;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.Fallbacks;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.registry.holds.Census;
+import io.rollcall.server.registry.holds.HoldEvidence;
 import io.rollcall.server.registry.holds.Skipping;
 import io.rollcall.server.registry.read.Query;
 import io.rollcall.server.registry.read.RegistryReader;
@@ -189,7 +191,11 @@ class JoinTest {
     void copies_never_let_a_node_skip_its_own_instances() {
         put("public", orders("a", 1), orders("b", 2), orders("c", 3));
         put("old", orders("copy-of-a", 1), orders("d", 4), orders("e", 5));
-        hold("ORDERS", "a", "b");
+        var held = new HoldEvidence(Map.of("a", HoldReason.EXPIRED, "b", HoldReason.EXPIRED), Set.of(), Set.of());
+        for (int minute = 0; minute < 2; minute++) {
+            nanos += Duration.ofMinutes(1).toNanos();
+            views.updateHolds(Map.of(new StoredName("ORDERS"), held), Skipping.ON, Set.of());
+        }
         assertOrders(Rank.OWN, "public a", "public b", "public c", "old d", "old e");
         assertThat(read(Query.ALL).appsHashCode()).isEqualTo("UP_5_");
     }

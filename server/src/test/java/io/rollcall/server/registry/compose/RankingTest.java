@@ -9,13 +9,13 @@ import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Vips;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.replication.record.HoldReason;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.Fallbacks;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.registry.holds.HeldIds;
 import io.rollcall.server.registry.holds.HoldEvidence;
-import io.rollcall.server.registry.holds.HoldReason;
 import io.rollcall.server.registry.holds.Holds;
 import io.rollcall.server.registry.holds.Skipping;
 import io.rollcall.server.registry.read.CallerList;
@@ -249,9 +249,9 @@ class RankingTest {
                 next.holds().byApplication().entrySet().stream()
                         .collect(Collectors.toMap(
                                 Map.Entry::getKey,
-                                each -> new HoldEvidence(each.getValue().reasons(), Set.of()))),
+                                each -> new HoldEvidence(each.getValue().reasons(), Set.of(), Set.of()))),
                 Skipping.NEVER,
-                Map.of());
+                Set.of());
         List.of(west, north).forEach(remote -> remote.setStale(next.stale().contains(remote.name())));
     }
 

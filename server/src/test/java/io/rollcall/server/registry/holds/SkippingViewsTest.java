@@ -13,6 +13,7 @@ import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Vips;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.replication.record.HoldReason;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.Fallbacks;
@@ -50,7 +51,9 @@ class SkippingViewsTest {
     private final ComposedViews views = ComposedViews.attach(publisher, Fallbacks.parse("dev=public"));
     private final RegistryReader reader = new RegistryReader(publisher, views, lease -> 7, 1 << 20);
     private final Map<String, HoldReason> held = new HashMap<>();
-    private final Set<String> uncertain = new HashSet<>();
+    private final Set<String> waited = new HashSet<>();
+    private final Set<String> unconfirmed = new HashSet<>();
+    private List<InstanceKey> unwritten = List.of();
     private Skipping skipping = Skipping.ON;
 
     private void put(InstanceStatus status, String... ids) {
@@ -75,10 +78,14 @@ class SkippingViewsTest {
     private void pass(int seconds) {
         nanos += Duration.ofSeconds(seconds).toNanos();
         publisher.expireChanges();
-        views.updateHolds(
-                held.isEmpty() ? Map.of() : Map.of(ORDERS, new HoldEvidence(Map.copyOf(held), Set.copyOf(uncertain))),
+        unwritten = views.updateHolds(
+                held.isEmpty()
+                        ? Map.of()
+                        : Map.of(
+                                ORDERS,
+                                new HoldEvidence(Map.copyOf(held), Set.copyOf(waited), Set.copyOf(unconfirmed))),
                 skipping,
-                Map.of());
+                views.skipping().skippedUntilUpdate());
     }
 
     private List<String> unknown(Query query) {
@@ -221,9 +228,9 @@ class SkippingViewsTest {
         Stream.of("a", "b").forEach(id -> publisher.changed(ViewFixtures.shown("DEV/ORDERS", id, UP)));
         var evidence = Map.of(
                 new StoredName("DEV/ORDERS"),
-                new HoldEvidence(Map.of("a", HoldReason.EXPIRED, "b", HoldReason.EXPIRED), Set.of()));
-        views.updateHolds(evidence, skipping, Map.of());
-        views.updateHolds(evidence, skipping, Map.of());
+                new HoldEvidence(Map.of("a", HoldReason.EXPIRED, "b", HoldReason.EXPIRED), Set.of(), Set.of()));
+        views.updateHolds(evidence, skipping, Set.of());
+        views.updateHolds(evidence, skipping, Set.of());
 
         publisher.changed(ViewFixtures.shown("DEV/ORDERS", "new", UP));
 
@@ -231,17 +238,42 @@ class SkippingViewsTest {
     }
 
     @Test
-    void an_uncertain_instance_is_not_skipped_and_does_not_count_as_renewing() {
+    void an_instance_of_an_unheard_home_does_not_count_as_renewing() {
         put(UP, "a", "b", "c", "d");
-        uncertain.addAll(List.of("a", "c"));
+        unconfirmed.add("c");
         hold("a", "b");
 
         pass(HALF_LEASE);
         assertThat(skipped()).isEmpty();
-        uncertain.remove("c");
+        unconfirmed.clear();
         pass(0);
         pass(HALF_LEASE);
-        assertThat(skipped()).containsExactly("b");
+        assertThat(skipped()).containsExactly("a", "b");
+    }
+
+    @Test
+    void a_finished_wait_is_reported_until_its_record_has_it_and_a_peers_wait_counts_at_once() {
+        skipHalf();
+        pass(1);
+        assertThat(unwritten).extracting(InstanceKey::id).containsExactlyInAnyOrder("a", "b");
+
+        waited.addAll(List.of("a", "b", "c"));
+        hold("c");
+
+        assertThat(unwritten).isEmpty();
+        assertThat(skipped()).containsExactly("a", "b", "c");
+    }
+
+    @Test
+    void an_instance_that_arrives_with_a_skip_gets_no_calls_before_the_update_has_judged_it() {
+        put(UP, "a");
+        Stream.of("dead", "living").forEach(id -> views.skipping().skipUntilUpdate(new InstanceKey("ORDERS", id)));
+        put(UP, "dead", "living");
+        assertThat(skipped()).containsExactly("dead", "living");
+
+        hold(HoldReason.CRASHED, "dead");
+
+        assertThat(skipped()).containsExactly("dead");
     }
 
     @Test
@@ -309,7 +341,7 @@ class SkippingViewsTest {
     @Test
     void after_random_changes_the_list_follows_the_rule_and_the_deltas_lead_to_it() {
         RandomGenerator random = ViewFixtures.seeded(1);
-        Set<String> waited = new HashSet<>();
+        Set<String> due = new HashSet<>();
         Set<String> up = new TreeSet<>();
         Map<InstanceKey, RegisteredInstance> cached = Map.of();
         for (int step = 0; step < 500; step++) {
@@ -339,16 +371,16 @@ class SkippingViewsTest {
                     .filter(each -> publisher.own(Namespace.PUBLIC).get(new InstanceKey("ORDERS", each)) != null)
                     .toList();
             List<String> dead = up.stream().filter(held::containsKey).toList();
-            waited.retainAll(listedHeld);
+            due.retainAll(listedHeld);
             if (!up.isEmpty() && 2 * dead.size() <= up.size()) {
-                waited.addAll(listedHeld);
+                due.addAll(listedHeld);
             }
             if (dead.size() == up.size()) {
                 assertThat(skipped()).isEmpty();
             } else {
                 assertThat(skipped())
                         .isSubsetOf(dead)
-                        .containsAll(dead.stream().filter(waited::contains).toList());
+                        .containsAll(dead.stream().filter(due::contains).toList());
             }
             cached = ViewFixtures.applied(ViewFixtures.read(reader, Query.DELTA, ViewFixtures.PLAIN), cached);
             assertThat(cached).isEqualTo(ViewFixtures.byKey(ViewFixtures.read(reader, Query.ALL, ViewFixtures.PLAIN)));

@@ -16,6 +16,7 @@ import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.lease.LeaseBook;
+import io.rollcall.replication.record.HoldReason;
 import io.rollcall.replication.replica.state.InstanceKind;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.StoredName;
@@ -25,8 +26,6 @@ import io.rollcall.server.registry.compose.ComposedViews;
 import io.rollcall.server.registry.format.Answer;
 import io.rollcall.server.registry.format.Rendering;
 import io.rollcall.server.registry.holds.HoldEvidence;
-import io.rollcall.server.registry.holds.HoldReason;
-import io.rollcall.server.registry.holds.SkipWait;
 import io.rollcall.server.registry.holds.Skipping;
 import io.rollcall.server.registry.read.Query;
 import io.rollcall.server.registry.read.RegistryReader;
@@ -63,15 +62,12 @@ public final class ViewFixtures {
 
     private ViewFixtures() {}
 
-    /** Holds instances whose leases have expired. With {@link Skipping#ON}, their wait counts as elapsed. */
+    /** Holds instances whose leases have expired. Their records say that the wait is over. */
     public static void hold(ComposedViews views, Map<StoredName, Set<String>> ids, Skipping skipping) {
         Map<StoredName, HoldEvidence> evidence = new HashMap<>();
-        Map<StoredName, Map<String, SkipWait>> waits = new HashMap<>();
-        ids.forEach((name, held) -> {
-            evidence.put(name, new HoldEvidence(each(held, HoldReason.EXPIRED), Set.of()));
-            waits.put(name, each(held, new SkipWait(Duration.ofMinutes(1), false)));
-        });
-        views.updateHolds(evidence, skipping, waits);
+        ids.forEach(
+                (name, held) -> evidence.put(name, new HoldEvidence(each(held, HoldReason.EXPIRED), held, Set.of())));
+        views.updateHolds(evidence, skipping, Set.of());
     }
 
     private static <T> Map<String, T> each(Set<String> ids, T value) {

@@ -96,7 +96,8 @@ class ReleasedDataIT {
                 assertThat(node.json("/api/v1/maintenance"))
                         .isEqualTo(JsonText.read(Files.readString(folder.resolve("maintenance.json"))));
             }
-            assertThat(node.output()).doesNotContain("a+ports");
+            assertThat(node.output()).doesNotContain("a+ports", "a+holds");
+            assertThat(has("data/a+holds")).isFalse();
             JsonNode amazon = node.json("/eureka/apps/GO/amazon").path("instance");
             assertThat(amazon.at("/dataCenterInfo/@class").asText()).isEqualTo("com.netflix.appinfo.AmazonInfo");
             assertThat(amazon.path("vipAddress").asText()).isEqualTo("GO");

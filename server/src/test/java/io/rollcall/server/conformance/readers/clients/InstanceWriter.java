@@ -100,6 +100,8 @@ public abstract class InstanceWriter {
         Map<String, String> metadata = metadata();
         metadata.put("weight", Integer.toString(claim.weight()));
         return InstanceBody.up(app(), id())
+                // With this constant, all processes would look like one.
+                .without("lastUpdatedTimestamp")
                 .with("ipAddr", address)
                 .with("hostName", hostName())
                 .with("status", claim.status())

@@ -1,7 +1,5 @@
-package io.rollcall.server.registry.holds;
+package io.rollcall.replication.record;
 
-import io.rollcall.replication.replica.state.LiveInstance;
-import java.time.Duration;
 import java.util.stream.Stream;
 
 /** Why an instance is held. Nodes exchange and save these names, and read an unknown one as {@link #EXPIRED}. */
@@ -35,13 +33,6 @@ public enum HoldReason {
     /** Whether its home has seen that the process has ended. */
     public boolean isProof() {
         return this == CRASHED || this == ADDRESS_REUSED;
-    }
-
-    /** For how long half of its group must renew before an instance without a conclusive reason is skipped. */
-    public Duration waitBeforeSkip(LiveInstance instance) {
-        long halfLease = instance.lease().duration().toMillis() / 2;
-        long twoThirdsOfInterval = instance.encoded().lease().renewalSeconds() * 2_000L / 3;
-        return Duration.ofMillis(this == UNREACHABLE ? Math.min(twoThirdsOfInterval, halfLease) : halfLease);
     }
 
     public static HoldReason named(String name) {

@@ -1,0 +1,45 @@
+package io.rollcall.replication.wire;
+
+import io.rollcall.replication.record.HoldReason;
+import io.rollcall.replication.record.HoldState;
+import io.rollcall.replication.record.HoldState.Conclusion;
+import java.io.IOException;
+
+/** The fields of a {@link HoldState} in messages. Most records have none, which is a single null. */
+final class HoldLayout {
+    private HoldLayout() {}
+
+    static void write(HoldState hold, MessageWriter message) throws IOException {
+        message.since(Releases.WITH_HOLDS, out -> {
+            if (hold.equals(HoldState.NONE)) {
+                out.text("hold", null);
+                return;
+            }
+            out.number("hold", hold.number())
+                    .text(
+                            "heldFor",
+                            hold.reason() == null ? null : hold.reason().name())
+                    .flag("portIsOpen", hold.isPortOpen())
+                    .text("conclusion", hold.conclusion().name());
+            if (hold.origin() == null) {
+                out.text("origin", null);
+            } else {
+                out.node("origin", hold.origin().writer())
+                        .number("originSeq", hold.origin().seq());
+            }
+        });
+    }
+
+    static HoldState read(MessageReader message) throws IOException {
+        return message.added(
+                in -> in.isNull("hold")
+                        ? HoldState.NONE
+                        : new HoldState(
+                                in.counted("number of a hold"),
+                                in.isNull("reason of a hold") ? null : HoldReason.named(in.name("reason of a hold")),
+                                in.flag("state of the port"),
+                                Conclusion.named(in.name("conclusion")),
+                                in.isNull("origin") ? null : in.dot()),
+                HoldState.NONE);
+    }
+}
