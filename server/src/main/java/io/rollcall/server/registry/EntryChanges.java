@@ -46,7 +46,7 @@ record EntryChanges(Replica replica, EntryProposals proposals, InstanceHistory h
                 : null;
     }
 
-    /** The state before the first registration. Nacos checks a persistent instance by TCP unless it is told otherwise. */
+    /** The state before the first registration. Nacos checks a persistent instance by TCP by default. */
     private static InstanceState first(Instance incoming) {
         return InstanceState.of(
                 Marks.isOfNacos(incoming.metadata())
@@ -103,8 +103,9 @@ record EntryChanges(Replica replica, EntryProposals proposals, InstanceHistory h
             claimed = InstanceStatus.UNKNOWN;
         }
         Instance marked = RegistrarMarks.of(caller, RegistrarMarks.keptFrom(state.registered(), incoming));
-        // An operator who imports a client's entry must not lock that client out.
+        // An operator who imports a client's entry must not lock that client out. A replaced entry keeps its mark.
         if (ImportMark.isOn(register.incoming())
+                && !state.registered().metadata().containsKey(CheckSpec.REGISTERED_BY)
                 && !register.incoming().instance().metadata().containsKey(CheckSpec.REGISTERED_BY)) {
             marked = Marks.without(marked, Set.of(CheckSpec.REGISTERED_BY));
         }

@@ -179,13 +179,28 @@ class OperatorEntriesTest {
 
     @Test
     void an_import_leaves_the_entry_of_a_client_to_that_client() {
-        node.registry.apply(
-                new Change.Register(ImportMark.addTo(new RegisteredInstance(DB, Registration.NONE)), Mode.PERSISTENT),
-                Caller.client(Caller.HTTP, Identity.parse("ops", "admin"), InetAddress.getLoopbackAddress()));
-        node.pass(Duration.ofSeconds(1));
+        importEntry(DB);
 
         assertThat(stored(DB.key())).doesNotContainKey(BY);
         send("clients", "DELETE " + ENTRY, "").expect(200);
+    }
+
+    @Test
+    void an_import_of_an_entry_without_the_mark_keeps_the_protection() {
+        put("ops", DB, false).expect(200);
+
+        importEntry(DB.withMetadata(Map.of("version", "new")));
+
+        assertThat(stored(DB.key())).containsEntry("version", "new").containsEntry(BY, "operator");
+        send("clients", "DELETE " + ENTRY, "").expect(403);
+    }
+
+    private void importEntry(Instance entry) {
+        node.registry.apply(
+                new Change.Register(
+                        ImportMark.addTo(new RegisteredInstance(entry, Registration.NONE)), Mode.PERSISTENT),
+                Caller.client(Caller.HTTP, Identity.parse("ops", "admin"), InetAddress.getLoopbackAddress()));
+        node.pass(Duration.ofSeconds(1));
     }
 
     @Test
