@@ -14,13 +14,14 @@ import java.util.function.Predicate;
  * node knows the login and the time, so no other instance is ever suspected. Times are wall milliseconds. Thread-safe.
  */
 final class LateInstances {
-    /** Notes of ended instances that may remain, beyond one for each live instance. */
+    /** The heap budget does not count the notes, so they may grow only by this number and a sixteenth between two sweeps. */
     private static final int SPARE_NOTES = 1_024;
 
     /** When a login that is no operator gave each instance its addresses at this node. */
     private final Map<InstanceKey, Long> admittedAt = new ConcurrentHashMap<>();
 
     private final AtomicLong lastAdmission = new AtomicLong();
+    private volatile int notesAfterSweep;
 
     /** The earliest known time since which each stored application name has had an operator's entry. */
     private final Map<String, Long> reservedAt = new ConcurrentHashMap<>();
@@ -30,9 +31,10 @@ final class LateInstances {
         lastAdmission.accumulateAndGet(at, Math::max);
     }
 
-    void forgetEnded(int liveInstances, Predicate<InstanceKey> isLive) {
-        if (admittedAt.size() > 2L * liveInstances + SPARE_NOTES) {
+    void forgetEnded(Predicate<InstanceKey> isLive) {
+        if (admittedAt.size() > notesAfterSweep + notesAfterSweep / 16 + SPARE_NOTES) {
             admittedAt.keySet().removeIf(isLive.negate());
+            notesAfterSweep = admittedAt.size();
         }
     }
 

@@ -281,7 +281,7 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
      */
     public void admitted(Instance instance, long atMillis, Replica replica) {
         late.admitted(instance.key(), atMillis);
-        late.forgetEnded(replica.size(), replica::has);
+        late.forgetEnded(replica::has);
         Joined parts = joined;
         // The entry may have arrived since the caller's rights were checked.
         if (parts != null && late.isLate(instance)) {
