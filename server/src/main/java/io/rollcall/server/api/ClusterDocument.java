@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The answer to {@code GET cluster}: the cluster as one node sees it. {@code openapi.json} describes each field.
  *
- *
  * @param access null on a node without access file
  * @param sharedSettings empty for a caller who may not read all namespaces
  * @param tls null on a node without certificate

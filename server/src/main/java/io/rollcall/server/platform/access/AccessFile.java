@@ -106,7 +106,7 @@ public final class AccessFile {
             }
         }
 
-        /** Drops each namespace that a placeholder has turned into {@code public}, because anybody may name a group so. */
+        /** Drops each namespace that a placeholder has turned into {@code public}, because any user may give a group that name. */
         private Optional<RoleGrant> withoutDefaultNamespace(RoleGrant filled) {
             if (filled.namespaces().isEmpty()) {
                 return Optional.of(filled);

@@ -79,7 +79,7 @@ public sealed interface CheckPlan {
             return NOT_ASKED;
         }
         Instance instance = decoded.get();
-        // Nobody has asked for a default check, so it applies only if it can run.
+        // A default check was not requested, so it applies only if it can run.
         return CheckMetadata.byDefault(instance.metadata())
                 .filter(spec -> !settings.rules().cover(key.app()))
                 .map(spec -> checked(instance, spec))

@@ -20,7 +20,7 @@ public final class BlockValues<V extends BlockValues.Value> {
 
     /** What a reader derives from one block. It must not refer to the block or to its instances. */
     public interface Value {
-        /** The approximate heap of what it refers to. */
+        /** The approximate heap of the objects that this value refers to. */
         long bytes();
     }
 
