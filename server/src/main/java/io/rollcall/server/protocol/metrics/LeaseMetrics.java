@@ -39,7 +39,7 @@ record LeaseMetrics(Replica replica) implements MetricGroup {
                 .add(protection.active() ? 1 : 0);
         Metric held = page.gauge(
                 "registry_instances_held",
-                "Instances that stay listed without renewals, by the node that received their renewals",
+                "Held instances whose lease has expired, by the node that received their renewals",
                 "home");
         // An earlier run of a node can be a silent home with the same name.
         Map<String, Integer> byHome =
