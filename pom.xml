@@ -716,6 +716,14 @@
         </plugins>
       </build>
     </profile>
+    <!-- Compiles only the changed files, and not the classes that use them. See docs/testing.md. -->
+    <profile>
+      <id>quick</id>
+      <properties>
+        <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
+        <test.forks>1</test.forks>
+      </properties>
+    </profile>
     <!-- mvn verify -Pchecks, with JDK 17: compiler warnings, Error Prone, NullAway, format and dependencies. -->
     <profile>
       <id>checks</id>
