@@ -36,8 +36,11 @@ public record HttpAnswer(String head, byte[] body, Duration took) {
     /** Returns this answer, and fails unless it is a problem document whose detail contains all words. */
     public HttpAnswer expectProblem(int status, String... words) {
         expect(status);
-        if (!mediaType().equals("application/problem+json")
-                || !List.of(words).stream().allMatch(detail()::contains)) {
+        // A refused Eureka registration or renewal has a plain type, and its detail also in `error`.
+        boolean isProblem = mediaType().equals("application/problem+json")
+                || (mediaType().equals("application/json")
+                        && json().path("error").asText("?").equals(detail()));
+        if (!isProblem || !List.of(words).stream().allMatch(detail()::contains)) {
             throw new AssertionError("expected a problem with " + List.of(words) + ", but the answer is " + this);
         }
         return this;

@@ -101,7 +101,7 @@ public record RecordMerger(
                     && !state.stays().has(former.version().home())) {
                 lease.keepVouch(state.vouches().vouchedAt(former.version().home()));
             }
-            publisher.publish(key, lease, state.live().nextAction(key));
+            publisher.publish(key, lease, state.live().nextAction(key, instance.requireEncoded()));
             if (!values.equals(state.values().inForce(key))) {
                 publisher.valuesChanged(key);
             }

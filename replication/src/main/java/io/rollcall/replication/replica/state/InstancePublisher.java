@@ -134,7 +134,7 @@ public record InstancePublisher(
     public void republish(InstanceKey key) {
         LiveInstance instance = state.live().get(key);
         if (instance != null) {
-            publish(key, instance.lease(), state.live().nextAction(key));
+            publish(key, instance.lease(), state.live().nextAction(key, instance.encoded()));
         }
     }
 

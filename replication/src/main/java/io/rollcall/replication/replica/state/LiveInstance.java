@@ -213,4 +213,16 @@ public record LiveInstance(
                 && overriddenStatus == other.overriddenStatus
                 && encoded.equals(other.encoded);
     }
+
+    /**
+     * The action for the next statement of an instance whose override stays. A new registration is ADDED, as in Eureka,
+     * and an unchanged statement keeps its action. A delta has only the last action of each instance, and Helidon ignores
+     * MODIFIED for an application that it does not know yet.
+     */
+    public static ActionType actionAfter(@Nullable LiveInstance before, EncodedInstance next) {
+        if (before == null || before.encoded.lastDirtyTimestamp() != next.lastDirtyTimestamp()) {
+            return ActionType.ADDED;
+        }
+        return before.encoded.equals(next) ? before.action : ActionType.MODIFIED;
+    }
 }

@@ -2,6 +2,7 @@ package io.rollcall.replication.replica.state;
 
 import io.rollcall.client.model.ActionType;
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.status.RuleCoverage;
@@ -175,8 +176,8 @@ public final class LiveInstances {
         return gone != null;
     }
 
-    public ActionType nextAction(InstanceKey key) {
-        return listed.containsKey(key) ? ActionType.MODIFIED : ActionType.ADDED;
+    public ActionType nextAction(InstanceKey key, EncodedInstance next) {
+        return LiveInstance.actionAfter(listed.get(key), next);
     }
 
     /** Counts a change to the listed instances that no write identifies, or whose sequence number was lost. */

@@ -145,7 +145,7 @@ public final class RecordWriter {
                 stored.process(),
                 table.isHome(stored) ? stored.hold() : HoldState.NONE,
                 lease,
-                state.live().nextAction(stored.key()));
+                state.live().nextAction(stored.key(), stored.requireEncoded()));
     }
 
     public void remove(InstanceRecord stored, TombstoneReason reason) {

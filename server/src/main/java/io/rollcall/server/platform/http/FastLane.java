@@ -141,6 +141,10 @@ final class FastLane extends BaseFilter {
 
     private NextAction send(
             FilterChainContext context, HttpRequestPacket request, Route route, Reply.Whole reply, long begin) {
+        if (reply.status().getStatusCode() >= 400) {
+            // The route decides the form of a refusal.
+            RouteTable.keep(request, route);
+        }
         sender.sendFromFilter(context, request, reply);
         // No fast path answers requests with a replication header.
         route.times().add(reply.status().getStatusCode(), false, nanos.getAsLong() - begin);

@@ -92,7 +92,7 @@ public final class HttpServer implements AutoCloseable {
         this.endStreams = endStreams;
         grace = config.get(Keys.SHUTDOWN_GRACE);
         ReplySender sender = new ReplySender(
-                workers, inFlight, tuning, new DateHeader(InstantSource.system()), RouteTable::isEurekaList);
+                workers, inFlight, tuning, new DateHeader(InstantSource.system()), RouteTable::refusalForm);
         AsyncResponses later = new AsyncResponses(
                 workers.executor(WorkerPool.RESPONSES), config.get(Keys.LIMIT_QUEUE), times.refusals);
         JerseyHandler jersey = new JerseyHandler(resources(endpoints), later, sender);

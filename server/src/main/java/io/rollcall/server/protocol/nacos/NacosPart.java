@@ -28,6 +28,7 @@ import io.rollcall.server.protocol.nacos.http.LoginResource;
 import io.rollcall.server.protocol.nacos.http.NamingCalls;
 import io.rollcall.server.protocol.nacos.http.NoConfigResource;
 import io.rollcall.server.protocol.nacos.http.ProbeResource;
+import io.rollcall.server.protocol.nacos.http.PrometheusResource;
 import io.rollcall.server.protocol.nacos.http.ServiceListResource;
 import io.rollcall.server.protocol.nacos.http.ServiceResource;
 import io.rollcall.server.protocol.nacos.http.UdpPush;
@@ -130,6 +131,7 @@ public final class NacosPart implements Feature.Part {
                 new InstanceListResource(calls, listings, udp, node.core().watches()),
                 new ServiceResource(calls, naming, listings),
                 new ServiceListResource(calls, listings),
+                new PrometheusResource(calls, listings),
                 new ProbeResource(node),
                 new UnservedResource(),
                 new LoginResource(logins),

@@ -172,7 +172,9 @@ public final class RemoteNamespace {
                     theirs.overriddenStatus(),
                     Lease.permanent(key, theirs.registeredAt(), theirs.serviceUpAt()),
                     theirs.lastUpdatedAt(),
-                    before == null ? ActionType.ADDED : ActionType.MODIFIED);
+                    before != null && before.overriddenStatus() != theirs.overriddenStatus()
+                            ? ActionType.MODIFIED
+                            : LiveInstance.actionAfter(before, encoded));
             copies.put(key, copy);
             if (!isOccupied) {
                 publisher.announce(copy);

@@ -337,9 +337,13 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
         Joined parts = joined();
         InstanceKey key = entry.key();
         PersistentEntry before = entry(key);
-        boolean known = before != null || parts.replica.get(key) != null;
-        ShownEntry now =
-                ShownEntry.of(entry, failsCheck(key), known ? ActionType.MODIFIED : ActionType.ADDED, coverage);
+        boolean isRegistration = before == null
+                || (before.override() == entry.override()
+                        && (before.encoded().equals(entry.encoded())
+                                || before.encoded().lastDirtyTimestamp()
+                                        != entry.encoded().lastDirtyTimestamp()));
+        ShownEntry now = ShownEntry.of(
+                entry, failsCheck(key), isRegistration ? ActionType.ADDED : ActionType.MODIFIED, coverage);
         count(entry, 1);
         count(before, -1);
         entries.put(key, now);

@@ -63,11 +63,14 @@ class BadInputTest {
     }
 
     private static void assertProblem(BadRequest bad, HttpAnswer answer) throws IOException {
+        JsonNode problem = answer.json();
+        // Only a refused Eureka registration or renewal has this member, and the plain type.
+        boolean hasError = problem.has("error");
         assertThat(answer.header("content-type"))
                 .as("%s answered %s", bad, answer)
-                .isEqualTo("application/problem+json");
-        JsonNode problem = answer.json();
-        assertThat(problem.fieldNames()).toIterable().containsExactly("type", "title", "status", "code", "detail");
+                .isEqualTo(hasError ? "application/json" : "application/problem+json");
+        List<String> members = List.of("type", "title", "status", "code", "detail", "error");
+        assertThat(problem.fieldNames()).toIterable().containsExactlyElementsOf(members.subList(0, hasError ? 6 : 5));
         assertThat(problem.get("status").asInt()).isEqualTo(answer.status());
         assertThat(problem.get("title").asText()).isNotBlank();
         assertThat(problem.get("detail").asText())

@@ -331,6 +331,18 @@ class PythonAndGoTest {
                     .json());
         }
 
+        @Test
+        void the_client_for_node_js_gets_the_last_instance_too_and_other_old_clients_do_not() {
+            provider(a, GO, "'weight':0");
+            String list = "/ns/instance/list?serviceName=orders";
+
+            assertUnusable(a.get(list, "User-Agent", "Nacos-Java-Client:v1.0.0").json());
+            assertThat(a.get(list, "User-Agent", "Nacos-Java-Client:v1.4.8")
+                            .json()
+                            .path("hosts"))
+                    .isEmpty();
+        }
+
         private void assertUnusable(JsonNode service) {
             assertThat(service.findValuesAsText("enabled")).containsExactly("false");
             assertThat(service.findValuesAsText("healthy")).containsExactly("false");

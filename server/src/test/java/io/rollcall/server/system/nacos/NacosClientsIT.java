@@ -202,6 +202,12 @@ class NacosClientsIT {
         assertThat(drain.path("watchers").asInt() + drain.path("behind").asInt())
                 .isPositive();
         awaitEvent(client, service, 0);
+
+        // The Node.js client discards an empty list, so it gets the last instance as disabled.
+        operator.put(own + "/status?value=OUT_OF_SERVICE").expect(200);
+        Eventually.asserted(() -> assertThat(client.call("event", service).findValuesAsText("enabled"))
+                .doesNotContain("true"));
+        operator.delete(own + "/status?value=UP").expect(200);
     }
 
     private static String operatorUrl(RollcallProcess rollcall) {

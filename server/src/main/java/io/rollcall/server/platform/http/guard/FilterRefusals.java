@@ -1,6 +1,5 @@
 package io.rollcall.server.platform.http.guard;
 
-import io.rollcall.server.platform.http.reply.ListRefusal;
 import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.platform.http.reply.ReplySender;
 import io.rollcall.server.platform.http.route.Route;
@@ -24,7 +23,7 @@ public record FilterRefusals(RouteTable routes, ReplySender sender, LongSupplier
         boolean isFromPeer = route.isFromPeer(request);
         request.getResponse().setHeader(Header.Connection, "close");
         RequestDeadline.endWithin(context.getConnection(), bodyMillis);
-        sender.sendFromFilter(context, request, route.eurekaList() ? ListRefusal.of(reply) : reply);
+        sender.sendFromFilter(context, request, reply);
         route.times().add(reply.status().getStatusCode(), isFromPeer, nanos.getAsLong() - began);
         return context.getStopAction();
     }

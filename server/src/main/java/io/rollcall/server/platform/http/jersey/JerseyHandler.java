@@ -45,7 +45,8 @@ public final class JerseyHandler implements Container, RouteHandler {
     public JerseyHandler(ResourceConfig resources, AsyncResponses later, ReplySender sender) {
         this.later = later;
         this.sender = sender;
-        this.resources = new ApplicationHandler(resources.register(new LargeBodies()), new AbstractBinder() {
+        // The lowest priority runs last, so this filter also sees a body that another one has added.
+        this.resources = new ApplicationHandler(resources.register(new LargeBodies(), 1), new AbstractBinder() {
             @Override
             protected void configure() {
                 bind(later).to(ResourceMethodInvocationHandlerProvider.class);

@@ -93,7 +93,7 @@ final class JerseyResponse implements ContainerResponseWriter {
     void takeOver(ContainerResponse answer) {
         Object entity = answer.getEntity();
         if (entity instanceof byte[] bytes
-                && (bytes.length > ReplySender.USUAL_BYTES || sender.isListRefusal(request, answer.getStatus()))) {
+                && (bytes.length > ReplySender.USUAL_BYTES || sender.extendsRefusal(request, answer.getStatus()))) {
             instead = Reply.of(answer.getStatus(), headers(answer), bytes);
         } else if (entity instanceof StreamingOutput streamed
                 && request.getMethod() == Method.GET

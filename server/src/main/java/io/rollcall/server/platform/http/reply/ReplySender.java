@@ -10,7 +10,7 @@ import io.rollcall.server.platform.memory.NoRoomException;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import org.glassfish.grizzly.Buffer;
 import org.glassfish.grizzly.Connection;
 import org.glassfish.grizzly.filterchain.FilterChainContext;
@@ -36,7 +36,7 @@ public record ReplySender(
         InFlight inFlight,
         HttpTuning tuning,
         DateHeader dates,
-        Predicate<HttpRequestPacket> isEurekaList) {
+        Function<HttpRequestPacket, RefusalForm> refusalForms) {
     private static final Logger log = LoggerFactory.getLogger(ReplySender.class);
 
     /** Unread bytes of a connection that delay its next request. Smaller answers are never refused. */
@@ -81,9 +81,7 @@ public record ReplySender(
                 whole = Problem.overloaded(unread.refuse()).reply();
             }
         }
-        if (isListRefusal(request, whole.status().getStatusCode())) {
-            whole = ListRefusal.of(whole);
-        }
+        whole = inForm(request.getRequest(), whole);
         response.setStatus(whole.status());
         whole.headers().forEach(response::setHeader);
         if (whole.status() != HttpStatus.NO_CONTENT_204) {
@@ -115,9 +113,15 @@ public record ReplySender(
         }
     }
 
-    /** Whether {@link #send} may convert a reply with this status to a {@link ListRefusal}. */
-    public boolean isListRefusal(Request request, int status) {
-        return ListRefusal.isRefusal(status) && isEurekaList.test(request.getRequest());
+    /** Whether {@link #send} may give a reply with this status another {@link RefusalForm}. */
+    public boolean extendsRefusal(Request request, int status) {
+        return status >= 400 && refusalForms.apply(request.getRequest()).appliesTo(status);
+    }
+
+    private Reply.Whole inForm(HttpRequestPacket request, Reply.Whole reply) {
+        return reply.status().getStatusCode() < 400
+                ? reply
+                : refusalForms.apply(request).of(reply);
     }
 
     /** Lets a suspended request wait without a thread, and sends its reply from a worker. */
@@ -142,7 +146,8 @@ public record ReplySender(
     }
 
     /** Sends a reply from a filter. The codec then reads the rest of the request's body. */
-    public void sendFromFilter(FilterChainContext context, HttpRequestPacket request, Reply.Whole reply) {
+    public void sendFromFilter(FilterChainContext context, HttpRequestPacket request, Reply.Whole given) {
+        Reply.Whole reply = inForm(request, given);
         HttpResponsePacket response = request.getResponse();
         response.setStatus(reply.status());
         date(response);

@@ -40,7 +40,7 @@ public @interface RoutePolicy {
      */
     boolean worksWithoutEntries() default false;
 
-    /** Whether the route returns a Eureka list, so that {@code ListRefusal} extends its refusals. */
+    /** Whether the route returns a Eureka list, so that {@code RefusalForm} extends its refusals. */
     boolean eurekaList() default false;
 
     /**

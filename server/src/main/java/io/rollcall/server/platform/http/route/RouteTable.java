@@ -3,6 +3,7 @@ package io.rollcall.server.platform.http.route;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.reply.Problem;
+import io.rollcall.server.platform.http.reply.RefusalForm;
 import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.platform.http.wire.HeaderBytes;
 import io.rollcall.server.platform.http.workers.WorkerPool;
@@ -80,10 +81,13 @@ public final class RouteTable {
         return ROUTE.get(request);
     }
 
-    /** Whether the dispatcher has matched this request to a route with {@link RoutePolicy#eurekaList}. */
-    public static boolean isEurekaList(HttpRequestPacket request) {
+    /** The form of the refusals of the route to which the dispatcher has matched a request. */
+    public static RefusalForm refusalForm(HttpRequestPacket request) {
         Route route = kept(request);
-        return route != null && route.eurekaList();
+        if (route != null && route.isReplicated() && route.keepsAlive()) {
+            return RefusalForm.EUREKA_KEEP_ALIVE;
+        }
+        return route != null && route.eurekaList() ? RefusalForm.EUREKA_LIST : RefusalForm.PLAIN;
     }
 
     public Route find(HttpRequestPacket request) {

@@ -24,6 +24,7 @@ import org.glassfish.grizzly.http.server.Request;
  * not see. The routes therefore admit anyone, and the registry checks the rights of this caller.
  */
 public record NamingCalls(Logins logins, Naming naming) {
+    private static final String BASIC = "Basic ";
     private static final String BEARER = "Bearer ";
 
     /** A request of a known caller. */
@@ -86,6 +87,16 @@ public record NamingCalls(Logins logins, Naming naming) {
         return header != null && header.regionMatches(true, 0, BEARER, 0, BEARER.length())
                 ? header.substring(BEARER.length()).strip()
                 : "";
+    }
+
+    /** Answers a read that also takes a Basic login. Other routes ignore one, because a proxy may add its own. */
+    CompletionStage<Response> withBasicLogin(Request request, Function<Caller, Response> action) {
+        String header = Objects.requireNonNullElse(request.getHeader("Authorization"), "");
+        if (!header.regionMatches(true, 0, BASIC, 0, BASIC.length())) {
+            return answer(request, NO_BODY, call -> completedFuture(action.apply(call.caller())));
+        }
+        return HttpRequests.answer(() ->
+                logins.byHeader(HttpRequests.origin(request), header).thenApply(known -> action.apply(known.caller())));
     }
 
     /** Answers a read, if the client may read the namespace of the request. */

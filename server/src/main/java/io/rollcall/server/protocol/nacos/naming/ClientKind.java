@@ -21,6 +21,8 @@ public enum ClientKind {
             Trait.RARELY_RETRIES,
             Trait.REPEATS_LATE,
             Trait.LOGS_IN_ON_DEMAND),
+    /** It has no gRPC, and calls itself an early Java client. */
+    NODE_JS("Nacos-Java-Client:v1.0.0", 5, 30, Trait.DISCARDS_EMPTY_LISTS),
     OTHER("", 5, 30);
 
     /** A behaviour to which the node adapts. */
@@ -66,8 +68,11 @@ public enum ClientKind {
         return userAgent != null && userAgent.contains(" aiohttp/") ? PYTHON : OTHER;
     }
 
-    /** Finds the sender of an HTTP read. Of the clients 1.x, only that for Go behaves like its successor. */
+    /** Finds the sender of an HTTP read. Of the clients 1.x, the one for Go behaves like its successor. */
     public static ClientKind ofPoll(@Nullable String userAgent) {
+        if (NODE_JS.prefix.equals(userAgent)) {
+            return NODE_JS;
+        }
         return userAgent != null && userAgent.startsWith(GO.prefix) ? GO : OTHER;
     }
 

@@ -98,10 +98,14 @@ public final class Logins {
 
     /** Completes at once, unless a chosen password is checked for the first time. */
     public CompletableFuture<Admitted> byPassword(Origin origin, String name, String password) {
+        return byHeader(origin, "Basic " + Base64.getEncoder().encodeToString((name + ":" + password).getBytes(UTF_8)));
+    }
+
+    /** Same as {@link #byPassword}, for the value of an Authorization header. */
+    public CompletableFuture<Admitted> byHeader(Origin origin, String header) {
         if (access == null || (requiresTls && !origin.isTls())) {
             return completedFuture(decide(origin, "", Authentication.Refused.NOTHING_SENT));
         }
-        String header = "Basic " + Base64.getEncoder().encodeToString((name + ":" + password).getBytes(UTF_8));
         String claimed = access.credentials().claimedName(header);
         return access.credentials()
                 .check(header, origin.address())

@@ -18,7 +18,9 @@ import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -235,6 +237,37 @@ public final class ServiceListings {
                     .toList();
             return render.apply(new ServicePage(applications.size(), services));
         }
+    }
+
+    /** Lists the instances of some services, in every status, and renders them under a grant. */
+    public <T> T instances(
+            List<Namespace> namespaces, Predicate<ServiceName> filter, Function<Iterable<NacosInstance>, T> render) {
+        requireGraceOver();
+        try (Grant grant = reader.grant()) {
+            // The stream maps one service at a time.
+            return render.apply(() -> namespaces.stream()
+                    .map(reader::list)
+                    .flatMap(list -> list.applications().stream()
+                            .filter(name ->
+                                    ServiceName.of(name, null).filter(filter).isPresent())
+                            .map(name -> Map.entry(name, list)))
+                    .toList()
+                    .stream()
+                    .flatMap(service -> mapped(service.getValue(), service.getKey(), grant).stream())
+                    .iterator());
+        }
+    }
+
+    /** Maps a service, with one instance for each address. The grant covers them and the copies of their document. */
+    private static Collection<NacosInstance> mapped(CallerList list, String application, Grant grant) {
+        list.instances(application)
+                .forEach(instance ->
+                        grant.take(ENTRY_BYTES + 3L * instance.encoded().members().length));
+        Map<String, NacosInstance> byAddress = new LinkedHashMap<>();
+        for (Endpoint endpoint : list.endpoints(application)) {
+            InstanceMapping.toNacos(endpoint).ifPresent(host -> byAddress.putIfAbsent(host.id(), host));
+        }
+        return byAddress.values();
     }
 
     /** Lists {@code public} and the namespaces that have instances, and renders them under a grant. */
