@@ -52,7 +52,7 @@ public record DrainDocument(
      */
     private static Duration assumedPoll(String node, DeliveryTracker.Report report) {
         Duration rest = report.assumedPoll().minus(report.dead().getOrDefault(node, Duration.ZERO));
-        return rest.isNegative() ? Duration.ZERO : rest;
+        return rest.isNegative() || report.deadWithoutPollers().contains(node) ? Duration.ZERO : rest;
     }
 
     private static Node node(String name, Optional<Watching> answer, DeliveryTracker.Report report) {

@@ -8,11 +8,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Queries the other nodes for a drain, and tracks which of them are dead. Thread-safe. */
 public final class DeliveryPeers implements DeliveryTracker.Cluster {
@@ -27,10 +29,12 @@ public final class DeliveryPeers implements DeliveryTracker.Cluster {
             TextCodec.COUNT);
 
     private final Supplier<Peers> peers;
+    private final PollerExchange pollers;
     private final LongSupplier nanos;
     private final Map<String, Long> deadSince = new ConcurrentHashMap<>();
 
-    public DeliveryPeers(Supplier<Peers> peers, LongSupplier nanos) {
+    public DeliveryPeers(Supplier<Peers> peers, PollerExchange pollers, LongSupplier nanos) {
+        this.pollers = pollers;
         this.peers = peers;
         this.nanos = nanos;
     }
@@ -45,6 +49,12 @@ public final class DeliveryPeers implements DeliveryTracker.Cluster {
         List<String> dead = PeerCensus.of(view).with(PeerCensus.Contact.DEAD);
         deadSince.keySet().retainAll(dead);
         dead.forEach(name -> deadSince.putIfAbsent(name, nanos.getAsLong()));
+        pollers.keep(deadSince.keySet());
+    }
+
+    @Override
+    public Set<String> deadWithoutPollers() {
+        return deadSince.keySet().stream().filter(pollers::hadNone).collect(Collectors.toSet());
     }
 
     @Override

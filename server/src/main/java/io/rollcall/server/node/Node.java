@@ -10,6 +10,7 @@ import io.rollcall.server.cluster.ClusterReport;
 import io.rollcall.server.cluster.DeliveryPeers;
 import io.rollcall.server.cluster.OwnStanding;
 import io.rollcall.server.cluster.Peers;
+import io.rollcall.server.cluster.PollerExchange;
 import io.rollcall.server.cluster.ReceiptRelay;
 import io.rollcall.server.cluster.StartSequence;
 import io.rollcall.server.cluster.settings.IneffectiveSetting;
@@ -73,6 +74,7 @@ public final class Node implements NodeContext, AutoCloseable {
     private final RegistryCore core;
     private final DeliveryTracker deliveries;
     private final DeliveryPeers deliveryPeers;
+    private final PollerExchange pollers;
     private final ReceiptRelay receipts;
     private final OwnStanding standing;
     private final TlsFiles tls;
@@ -133,7 +135,9 @@ public final class Node implements NodeContext, AutoCloseable {
         clock = new NodeClock(clockLoop, core.replica().expiry(), pauses, this::check);
         standing = new OwnStanding(core::announce);
         receipts = new ReceiptRelay(core.watches().receipts(), this::peers, watchLoop);
-        deliveryPeers = new DeliveryPeers(this::peers, environment::nanos);
+        Loop listLoop = environment.loop("last-list");
+        pollers = new PollerExchange(config, core.watches().pollers(), this::peers, listLoop);
+        deliveryPeers = new DeliveryPeers(this::peers, pollers, environment::nanos);
         deliveries = new DeliveryTracker(
                 core.watches(),
                 core.source(),
@@ -179,7 +183,6 @@ public final class Node implements NodeContext, AutoCloseable {
         }
 
         grace = new RestartGrace(config, environment::nanos);
-        Loop listLoop = environment.loop("last-list");
         Optional<HoldFile> holdFile = config.get(Keys.REMEMBER)
                 ? Optional.of(new HoldFile(config.nodeFile("holds"), this::flushList))
                 : Optional.empty();
@@ -191,6 +194,7 @@ public final class Node implements NodeContext, AutoCloseable {
                 .findFirst()
                 .orElseThrow();
         deliveryPeers.answerWith(deliveries);
+        pollers.answerPeers();
         receipts.answerPeers();
         liveness.answerPeers();
         settings = new IneffectiveSettings(this, parts, peers);
@@ -264,6 +268,7 @@ public final class Node implements NodeContext, AutoCloseable {
         outages.start(this::isSynchronized, standing, liveness.holds(), sequence);
         liveness.holds().start();
         maintenance.cluster().addTo(sequence);
+        pollers.addTo(sequence);
         restart.addTo(sequence);
         sequence.run(restart::hasRecords, this::hasCopiedAll, restart::beginReads);
     }
@@ -310,6 +315,9 @@ public final class Node implements NodeContext, AutoCloseable {
             }
         }
 
+        if (mayBeRead()) {
+            pollers.check();
+        }
         liveness.holds().wake();
         maintenance.cluster().check(view);
         referral.check(entries);
@@ -503,6 +511,7 @@ public final class Node implements NodeContext, AutoCloseable {
         lastFirst.forEach(part -> evenIfItFails(part::stopping));
         recompressor.close();
         evenIfItFails(server::close);
+        evenIfItFails(pollers::close);
         lastFirst.forEach(part -> evenIfItFails(part::close));
         evenIfItFails(restart::close);
         evenIfItFails(liveness::close);

@@ -212,7 +212,7 @@ final class Restart {
         }
     }
 
-    /** Neither a peer nor the last list tells which clients have read from this node. */
+    /** The node does not know which clients have read from its last run, but may know that none has polled. */
     private void assumeEarlierClients() {
         WatchHub watches = node.core().watches();
         watches.pollers().restarted();

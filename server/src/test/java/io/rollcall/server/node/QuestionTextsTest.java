@@ -170,6 +170,9 @@ class QuestionTextsTest {
         String receipt = "3f2b8c1e-7a54-4d09-9c66-0e1d5b7a2f48";
 
         assertThat(answer("drain-confirmed 1f")).isEqualTo("0");
+        assertThat(answer("pollers NONE x")).isEqualTo("UNKNOWN");
+        assertThat(answer("pollers SOME x")).isEqualTo("NONE");
+        assertThat(answer("pollers UNKNOWN x")).isEqualTo("UNKNOWN");
         assertThat(answer("watch-receipts " + receipt + "," + receipt)).isEqualTo("2");
     }
 

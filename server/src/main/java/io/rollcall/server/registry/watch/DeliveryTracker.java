@@ -61,6 +61,9 @@ public final class DeliveryTracker {
         /** The nodes that are known to be dead, by name, and for how long. */
         Map<String, Duration> dead();
 
+        /** The dead nodes that are known to have had no polling clients. */
+        Set<String> deadWithoutPollers();
+
         /** Asks each node for {@link DeliveryTracker#confirmed}. */
         void askConfirmed(long number, Consumer<Map<String, Integer>> whenAll);
     }
@@ -70,6 +73,7 @@ public final class DeliveryTracker {
      *
      * @param confirmed the number of watchers that have confirmed the change, by node
      * @param dead see {@link Cluster#dead}
+     * @param deadWithoutPollers see {@link Cluster#deadWithoutPollers}
      * @param assumedPoll how long a drain should wait for the polling clients of a node that gave no answer
      */
     public record Report(
@@ -77,6 +81,7 @@ public final class DeliveryTracker {
             SortedMap<String, Optional<Watching>> nodes,
             Map<String, Integer> confirmed,
             Map<String, Duration> dead,
+            Set<String> deadWithoutPollers,
             Duration assumedPoll) {
         /** Returns the nodes whose answer fails a test, and those without an answer that may be alive. */
         public List<String> unfinished(Predicate<Watching> isFinished) {
@@ -164,7 +169,12 @@ public final class DeliveryTracker {
                         query,
                         said,
                         confirmed -> report.complete(new Report(
-                                done, all, confirmed, dead, hub.pollers().delay())));
+                                done,
+                                all,
+                                confirmed,
+                                dead,
+                                others.deadWithoutPollers(),
+                                hub.pollers().delay())));
             } else {
                 loop.after(QUERY_INTERVAL, () -> ask(query, until, ignored, report));
             }

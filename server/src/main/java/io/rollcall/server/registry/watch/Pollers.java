@@ -18,7 +18,7 @@ public final class Pollers {
 
     static final int MAX_ADDRESSES = 50_000;
 
-    /** The shortest time between two searches of a full table for old addresses. */
+    /** The shortest time between two searches of the table for old addresses. */
     private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(10);
 
     private final ConcurrentHashMap<InetAddress, Poll> polls = new ConcurrentHashMap<>();
@@ -31,6 +31,9 @@ public final class Pollers {
 
     /** Until when a client may use an answer of the node's last run. */
     private volatile long unheardUntil;
+
+    /** Whether the node had no pollers when it last answered reads, in this run or in the last one. */
+    private volatile boolean hadNone;
 
     /**
      * @param last time of the last request, or of the answer to a long poll
@@ -61,9 +64,28 @@ public final class Pollers {
         return Collections.max(List.of(configuredDelay, answerLifetime));
     }
 
-    /** Assumes a poller for one {@link #delay}, because the clients of the last run have not asked again yet. */
+    /**
+     * Assumes a poller for one {@link #delay}, because the clients of the last run have not asked again yet. Does nothing
+     * after {@link #lastRunHadNone}.
+     */
     public void restarted() {
-        unheardUntil = nanos.getAsLong() + delay().toNanos();
+        if (!hadNone) {
+            unheardUntil = nanos.getAsLong() + delay().toNanos();
+        }
+    }
+
+    public void lastRunHadNone() {
+        hadNone = true;
+        unheardUntil = nanos.getAsLong();
+    }
+
+    /** Notes and returns whether no poller is counted or assumed. Call it only while the node answers reads. */
+    public boolean checkIfNone() {
+        long now = nanos.getAsLong();
+        sweep(now);
+        boolean hasNone = polls.isEmpty() && now - unheardUntil >= 0;
+        hadNone = hasNone;
+        return hasNone;
     }
 
     public void polled(InetAddress address) {
@@ -94,11 +116,15 @@ public final class Pollers {
     }
 
     private boolean makeRoom(long now) {
+        sweep(now);
+        return polls.size() < MAX_ADDRESSES;
+    }
+
+    private void sweep(long now) {
         long last = sweptAt.get();
         if (now - last >= SWEEP_INTERVAL.toNanos() && sweptAt.compareAndSet(last, now)) {
             forgetOld(now);
         }
-        return polls.size() < MAX_ADDRESSES;
     }
 
     private void forgetOld(long now) {
@@ -115,7 +141,7 @@ public final class Pollers {
 
     /** Counts for a node that refuses reads. Its clients keep their answers, and it cannot count their requests. */
     Polling countWhileRefusing() {
-        return count(true);
+        return count(!hadNone);
     }
 
     /** An assumed poller counts as one address, because commands name no wait without a poller. */

@@ -79,6 +79,7 @@ class ClusterDrainTest {
 
     @Test
     void a_dead_node_causes_no_wait_once_its_pollers_have_moved() {
+        cluster.node("c").get("/eureka/apps").expect(200);
         cluster.time.pass(ofSeconds(30));
         cluster.member("c").kill();
         cluster.time.pass(ofSeconds(10));

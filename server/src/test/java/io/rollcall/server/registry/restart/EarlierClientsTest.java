@@ -42,18 +42,23 @@ class EarlierClientsTest {
                 .toList();
     }
 
-    private LocalNode restarted(String settings) {
+    private LocalNode restarted(String settings, boolean isPolled) {
         LocalNode.Setup setup =
                 LocalNode.with(Stream.concat(Stream.of("name=b", "data-dir=" + folder), Stream.of(settings.split(" ")))
                         .toArray(String[]::new));
-        setup.start().close();
+        try (LocalNode first = setup.start()) {
+            first.pass(ofSeconds(2));
+            if (isPolled) {
+                first.get("/eureka/apps").expect(200);
+            }
+        }
         return setup.start();
     }
 
     @ParameterizedTest
     @CsvSource({"remember=true, 30", "dns.port=0, 30", "dns.port=0 dns.ttl=5m, 300", "dns.port=0 remember=false, 30"})
     void a_restarted_node_assumes_clients_while_its_earlier_answers_last(String settings, int seconds) {
-        try (LocalNode node = restarted(settings + " maintenance.delay=30s")) {
+        try (LocalNode node = restarted(settings + " maintenance.delay=30s", true)) {
             assertThat(drainWaitMillis(node)).isEqualTo(seconds * 1_000L);
             node.pass(ofSeconds(seconds - 2));
             assertThat(drainWaitMillis(node)).isEqualTo(seconds * 1_000L);
@@ -69,7 +74,7 @@ class EarlierClientsTest {
 
     @Test
     void the_commands_name_the_wait_and_the_gap() {
-        try (LocalNode node = restarted("remember=true")) {
+        try (LocalNode node = restarted("remember=true", true)) {
             node.register("SHOP", "a");
 
             assertThat(CommandRun.at(node, "drain", "shop", "a").out()).contains("Wait another 70 s");
@@ -79,13 +84,23 @@ class EarlierClientsTest {
     }
 
     @Test
-    void a_new_cluster_assumes_clients_only_while_a_node_is_not_synchronized() {
+    void a_restarted_node_assumes_no_poller_if_it_had_none() {
+        try (LocalNode node = restarted("remember=true", false)) {
+            assertThat(drainWaitMillis(node)).isZero();
+        }
+    }
+
+    @Test
+    void the_pollers_of_a_node_count_for_as_long_as_it_refuses_reads() {
         try (VirtualCluster cluster = new VirtualCluster(folder, 2).start()) {
             LocalNode a = cluster.node("a");
             assertThat(drainWaitMillis(a)).isZero();
             assertThat(gaps(a)).isEmpty();
 
+            cluster.node("b").get("/eureka/apps").expect(200);
+            cluster.time.pass(ofSeconds(2));
             cluster.node("b").state.mayBeRead(false);
+            cluster.time.pass(ofMinutes(6));
 
             assertThat(drainWaitMillis(a)).isEqualTo(70_000);
             assertThat(gaps(a)).containsExactly(GAP);
@@ -93,26 +108,47 @@ class EarlierClientsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, false", "true, true", "false, false"})
-    void a_running_node_reports_the_clients_of_a_peer_that_restarts(boolean remembers, boolean losesDisk)
-            throws IOException {
+    @CsvSource({
+        "true, false, 70000", "true, true, 70000", "false, false, 70000",
+        "true, false, 0", "true, true, 0", "false, false, 0"
+    })
+    void a_running_node_reports_pollers_of_a_peer_that_restarts_only_if_it_had_some(
+            boolean remembers, boolean losesDisk, long millis) throws IOException {
         try (VirtualCluster cluster =
                 new VirtualCluster(folder, 2).set("remember=" + remembers).start()) {
             LocalNode a = cluster.node("a");
             cluster.time.pass(ofMinutes(6));
             assertThat(drainWaitMillis(a)).isZero();
 
+            if (millis > 0) {
+                cluster.node("b").get("/eureka/apps").expect(200);
+            }
             cluster.member("b").stop();
-            assertThat(drainWaitMillis(a)).isEqualTo(70_000);
+            cluster.time.pass(ofSeconds(30));
+            assertThat(drainWaitMillis(a)).isBetween(millis / 2, millis);
             if (losesDisk) {
                 PrivateFile.delete(folder.resolve("b"));
             }
             cluster.start();
 
-            assertThat(drainWaitMillis(a)).isEqualTo(70_000);
+            assertThat(drainWaitMillis(a)).isEqualTo(millis);
             assertThat(gaps(a)).containsExactly(GAP);
             cluster.time.pass(ofSeconds(71));
             assertThat(drainWaitMillis(a)).isZero();
+        }
+    }
+
+    @Test
+    void a_peer_that_was_cut_off_before_its_death_may_have_had_pollers() {
+        try (VirtualCluster cluster = new VirtualCluster(folder, 2).start()) {
+            cluster.time.pass(ofSeconds(10));
+            cluster.isolate(cluster.member("b"));
+            cluster.time.pass(ofSeconds(20));
+            cluster.member("b").stop();
+            cluster.heal();
+            cluster.time.pass(ofSeconds(20));
+
+            assertThat(drainWaitMillis(cluster.node("a"))).isBetween(50_000L, 70_000L);
         }
     }
 }
