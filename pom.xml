@@ -47,6 +47,7 @@
     <project.home.pattern>.*</project.home.pattern>
     <!-- The libraries for applications set this to false: they are published. -->
     <maven.deploy.skip>true</maven.deploy.skip>
+    <api.skip>${maven.deploy.skip}</api.skip>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed stamp makes two builds of one commit byte for byte the same. -->
@@ -542,6 +543,7 @@
     <profile>
       <id>release</id>
       <modules>
+        <module>client/grpc</module>
         <module>client/spring</module>
         <module>client/spring-test</module>
       </modules>
@@ -655,6 +657,7 @@
         </property>
       </activation>
       <modules>
+        <module>client/grpc</module>
         <module>client/spring</module>
         <module>client/spring-test</module>
         <module>benchmarks</module>
@@ -815,7 +818,7 @@
             <artifactId>japicmp-maven-plugin</artifactId>
             <version>0.27.0</version>
             <configuration>
-              <skip>${maven.deploy.skip}</skip>
+              <skip>${api.skip}</skip>
               <oldVersion>
                 <file>
                   <path>${maven.multiModuleProjectDirectory}/target/releases/api/${project.artifactId}.jar</path>
@@ -828,6 +831,7 @@
                   <include>io.rollcall.client.ClientSettings$Builder</include>
                   <include>io.rollcall.client.RegistryClient</include>
                   <include>io.rollcall.client.Backoff</include>
+                  <include>io.rollcall.client.BalancedHttpClient</include>
                   <include>io.rollcall.client.Drained</include>
                   <include>io.rollcall.client.Freshness</include>
                   <include>io.rollcall.client.Subscription</include>
@@ -835,7 +839,9 @@
                   <include>io.rollcall.client.RegistryUnavailableException</include>
                   <include>io.rollcall.client.model.Instance</include>
                   <include>io.rollcall.client.model.InstanceStatus</include>
+                  <include>io.rollcall.client.model.LeaseTerms</include>
                   <include>io.rollcall.client.model.Port</include>
+                  <include>io.rollcall.grpc.RollcallNameResolverProvider</include>
                   <include>io.rollcall.spring.test.TestRegistry</include>
                   <include>io.rollcall.spring.test.WithRollcall</include>
                 </includes>

@@ -13,7 +13,15 @@ open module rollcall.client {
     exports io.rollcall.client.model;
 
     // Only for Rollcall's other libraries. They are automatic modules, which the compiler does not know here.
-    exports io.rollcall.client.log to rollcall.spring.boot.starter;
-    exports io.rollcall.client.loop to rollcall.spring.boot.starter;
-    exports io.rollcall.client.model.internal to rollcall.spring.boot.starter;
+    exports io.rollcall.client.internal.balancing to
+            rollcall.spring.boot.starter;
+    exports io.rollcall.client.internal.directory to
+            rollcall.grpc;
+    exports io.rollcall.client.log to
+            rollcall.spring.boot.starter;
+    exports io.rollcall.client.loop to
+            rollcall.spring.boot.starter;
+    exports io.rollcall.client.model.internal to
+            rollcall.grpc,
+            rollcall.spring.boot.starter;
 }

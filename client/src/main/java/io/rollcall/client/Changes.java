@@ -73,6 +73,10 @@ final class Changes implements Flow.Publisher<RegistryChange> {
         }
     }
 
+    boolean isDelivering() {
+        return subscriptions.stream().anyMatch(subscription -> subscription.delivering);
+    }
+
     /** Publishes what a task that threw has left out. */
     void restart() {
         for (BufferedSubscription subscription : List.copyOf(subscriptions)) {

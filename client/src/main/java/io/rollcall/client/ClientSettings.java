@@ -1,7 +1,9 @@
 package io.rollcall.client;
 
+import io.rollcall.client.internal.net.OwnAddress;
 import io.rollcall.client.internal.settings.CallSettings;
 import io.rollcall.client.internal.settings.Distrust;
+import io.rollcall.client.internal.settings.HealthSettings;
 import io.rollcall.client.internal.settings.LoginFiles;
 import io.rollcall.client.internal.settings.LookUpScope;
 import io.rollcall.client.internal.settings.LookUpSettings;
@@ -13,7 +15,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param zone this client's zone; empty for none
  * @param instance the instance to register at the start; null for none
+ * @param health null if no check sets the status
  * @param namespace the namespace of all servers; empty for those that their URLs name
  */
 public record ClientSettings(
@@ -31,7 +38,8 @@ public record ClientSettings(
         LookUpSettings lookUp,
         CallSettings calls,
         String namespace,
-        LoginFiles login) {
+        LoginFiles login,
+        @Nullable HealthSettings health) {
 
     public ClientSettings {
         servers = checked(servers, namespace);
@@ -71,7 +79,10 @@ public record ClientSettings(
         private final List<ServerAddress> servers = new ArrayList<>();
         private @Nullable String zone;
         private String namespace = "";
-        private @Nullable Instance instance;
+        /** Creates the instance once the servers and the zone are known. */
+        private Supplier<@Nullable Instance> instance = () -> null;
+
+        private @Nullable HealthSettings health;
         private boolean lookUp = true;
         private final List<String> applications = new ArrayList<>();
         private @Nullable Duration firstLookUp;
@@ -138,7 +149,48 @@ public record ClientSettings(
          * define the renewal interval; the client sets its lastDirtyTimestamp.
          */
         public Builder instance(Instance own) {
-            this.instance = own;
+            this.instance = () -> own;
+            return this;
+        }
+
+        /**
+         * Registers a port of this machine at the start. The instance has this client's {@link #zone}, and the id
+         * {@code ADDRESS:APPLICATION:PORT}, which stays the same through a restart.
+         *
+         * <p>The address is the one from which this machine reaches the servers. {@link #build} resolves their names to
+         * find it. To give another address, use {@link Instance#of(String, String, int)}.
+         */
+        public Builder instance(String application, int port) {
+            return instance(application, port, own -> own);
+        }
+
+        /** Same as {@link #instance(String, int)}, with a function that adds details, such as metadata or lease terms. */
+        public Builder instance(String application, int port, UnaryOperator<Instance> details) {
+            this.instance = () -> {
+                List<URI> urls = checked(servers, namespace).stream()
+                        .map(ServerAddress::base)
+                        .toList();
+                Instance own = Instance.of(application, OwnAddress.of(urls).getHostAddress(), port);
+                return details.apply(
+                        zone == null || zone.isEmpty() ? own : own.withMetadata(Map.of(Destination.ZONE, zone)));
+            };
+            return this;
+        }
+
+        /**
+         * Sets a check that decides the status of this client's instance every 5 s. The instance is STARTING until the
+         * first result, and then UP or DOWN. The check does not end OUT_OF_SERVICE, and so no drain. Default: none.
+         *
+         * @param isHealthy runs on a thread of the client, and may block. It counts as false if it throws, or if it has
+         *     not returned when the next check is due
+         */
+        public Builder health(BooleanSupplier isHealthy) {
+            return health(isHealthy, Duration.ofSeconds(5));
+        }
+
+        /** Same as {@link #health(BooleanSupplier)}, with another time between two checks. */
+        public Builder health(BooleanSupplier isHealthy, Duration interval) {
+            this.health = new HealthSettings(isHealthy, interval);
             return this;
         }
 
@@ -300,6 +352,7 @@ public record ClientSettings(
          * @throws IllegalArgumentException if a setting is missing, out of range or contradicts another one
          */
         public ClientSettings build() {
+            Instance instance = this.instance.get();
             String ofInstance = instance == null ? "" : Destination.zoneOf(instance);
             String own = zone == null ? ofInstance : zone;
             String caller = Objects.requireNonNullElse(applicationName, instance == null ? "" : instance.app());
@@ -321,7 +374,8 @@ public record ClientSettings(
                     new CallSettings(
                             connectTimeout, requestTimeout, fetchTimeout, closeTimeout, quarantine, retry, trusted),
                     namespace,
-                    login);
+                    login,
+                    health);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.rollcall.client;
 
 import io.rollcall.client.internal.Alarm;
+import io.rollcall.client.internal.Callbacks;
 import io.rollcall.client.internal.EventCounter;
 import io.rollcall.client.internal.Supervisor;
 import io.rollcall.client.internal.directory.Extent;
@@ -43,6 +44,9 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
     /** Limit of a random delay, so that the clients of a stopped server do not reach the next one at once. */
     private static final Duration RECONNECT_JITTER = Duration.ofMillis(200);
 
+    /** The same for the renewal after a lost watch. Until then, no running node would notice a crash of this process. */
+    private static final Duration RENEWAL_JITTER = Duration.ofSeconds(2);
+
     private final RegistryCache cache;
     private final Demand demand;
     private final WatchServers servers;
@@ -54,6 +58,7 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
     private final ClientEnvironment environment;
     private final EventCounter events;
     private final Runnable whenMoved;
+    private final Callbacks callbacks;
 
     /** The backoff timer. The client opens no watch while it is set. */
     private final Alarm pause;
@@ -67,10 +72,13 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
     /** The state of the newest watch. If the next watch follows the same names, it resumes from this state's token. */
     private WatchedState state;
 
+    /** The server whose live watch has failed, until the next watch is live. */
+    private @Nullable ServerAddress lost;
+
     private boolean everLive;
     private boolean running;
 
-    /** @param whenMoved runs when the client has moved to a better server */
+    /** @param whenMoved runs when the client has moved to a better server, or has replaced a failed watch */
     Following(
             RegistryCache cache,
             Demand demand,
@@ -80,7 +88,8 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
             ClientSettings settings,
             ClientEnvironment environment,
             EventCounter events,
-            Runnable whenMoved) {
+            Runnable whenMoved,
+            Callbacks callbacks) {
         Duration snapshotLimit = settings.calls().fetchTimeout();
         this.cache = cache;
         this.demand = demand;
@@ -99,6 +108,7 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
         this.environment = environment;
         this.events = events;
         this.whenMoved = whenMoved;
+        this.callbacks = callbacks;
         this.pause = new Alarm(loop, this::decide);
         this.polling = new Alarm(loop, this::startPolling);
         this.preferenceCheck = new Alarm(loop, this::returnToPreferred);
@@ -164,7 +174,7 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
             state = new WatchedState(wanted, cache);
         }
         OpenWatch stream = new OpenWatch(server, loop, settings.calls().fetchTimeout(), (from, signal) -> {});
-        opening = new RegistryWatch(stream, state, loop, events, this);
+        opening = new RegistryWatch(stream, state, loop, events, callbacks, this);
         loader.asked(server);
         stream.connect(environment.transport(), wanted.interest(), state.beginStream(now));
     }
@@ -250,6 +260,11 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
         if (before == null || !before.server().equals(watch.server())) {
             log.info("watching server {}", watch.server());
         }
+        if (lost != null) {
+            servers.replaced(lost, watch.server(), loop.nanos());
+            loop.after(jitter(RENEWAL_JITTER), whenMoved);
+            lost = null;
+        }
         servers.found(watch.server());
         loader.watched(watch.server(), watch.stream.age());
         polling.cancel();
@@ -281,6 +296,7 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
 
     @Override
     public void failed(RegistryWatch watch, String why) {
+        lost = watch == live ? watch.server() : lost;
         noteFailure(watch, why, Duration.ZERO);
         end(watch);
     }
@@ -308,7 +324,7 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
         if (watch == live) {
             closeLive();
             polling.set(POLLING_DELAY);
-            pause.set(Duration.ofNanos(environment.random().nextLong(RECONNECT_JITTER.toNanos())));
+            pause.set(jitter(RECONNECT_JITTER));
         } else {
             closeOpening();
         }
@@ -370,14 +386,17 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
         }
         closeAll();
         state = new WatchedState(present.state.extent, cache);
-        opening = new RegistryWatch(better, state, loop, events, this);
+        opening = new RegistryWatch(better, state, loop, events, callbacks, this);
         opening.handle(new WatchSignal.Opened());
         whenMoved.run();
     }
 
     private void schedulePreferenceCheck() {
-        preferenceCheck.set(
-                PREFERENCE_CHECK.minusNanos(environment.random().nextLong(PREFERENCE_CHECK.toNanos() / 10)));
+        preferenceCheck.set(PREFERENCE_CHECK.minus(jitter(PREFERENCE_CHECK.dividedBy(10))));
+    }
+
+    private Duration jitter(Duration limit) {
+        return Duration.ofNanos(environment.random().nextLong(limit.toNanos()));
     }
 
     private void returnToPreferred() {

@@ -1,5 +1,6 @@
 package io.rollcall.client;
 
+import io.rollcall.client.internal.Callbacks;
 import io.rollcall.client.internal.EventCounter;
 import io.rollcall.client.internal.Supervisor;
 import io.rollcall.client.internal.directory.DiskSnapshot;
@@ -14,7 +15,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LocalRegistry {
     final Changes changes;
+    private final Callbacks callbacks;
     private final Listeners listeners;
     private final Demand demand;
     private final Following following;
@@ -44,8 +45,7 @@ final class LocalRegistry {
         LookUpSettings lookUp = settings.lookUp();
         this.loop = loop;
         failover = new Failover(servers, environment.transport(), loop, events, this::serverAnswers);
-        // The hand-over is supervised too, because a future would swallow its exception.
-        Executor callbacks = task -> loop.run(() -> environment.callbacks().execute(() -> loop.run(task)));
+        callbacks = new Callbacks(loop, environment.callbacks(), this::hasBacklog);
         // Lambdas, because the cache is created later. They run only after this constructor.
         listeners = new Listeners(callbacks, () -> known().directory(), events);
         changes = new Changes(loop, callbacks, () -> known().directory(), events);
@@ -60,7 +60,8 @@ final class LocalRegistry {
                 });
         demand = new Demand(lookUp, loop, this::following);
         poller = new Poller(cache, demand, failover, loop, settings, environment, events);
-        following = new Following(cache, demand, servers, poller, loop, settings, environment, events, whenMoved);
+        following = new Following(
+                cache, demand, servers, poller, loop, settings, environment, events, whenMoved, callbacks);
 
         Path file = lookUp.snapshot();
         snapshots = file == null
@@ -88,6 +89,7 @@ final class LocalRegistry {
         poller.restart();
         following.restart();
         demand.restart();
+        callbacks.restart();
         listeners.restart();
         changes.restart();
     }
@@ -118,6 +120,10 @@ final class LocalRegistry {
 
     CompletableFuture<NavigableSet<String>> namesLater() {
         return demand.allNames().thenApply(loaded -> known().directory().registryNames());
+    }
+
+    private boolean hasBacklog() {
+        return changes.isDelivering();
     }
 
     private Following following() {

@@ -3,6 +3,7 @@ package io.rollcall.client;
 import io.rollcall.client.internal.Supervisor;
 import io.rollcall.client.internal.servers.Failover;
 import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,6 +82,24 @@ final class OwnInstance {
     <T> CompletableFuture<T> call(Function<Registrar, CompletableFuture<T>> action) {
         Registrar registrar = required(current.get());
         return onLoop(() -> action.apply(registrar));
+    }
+
+    /** Same as {@link #call}, with a result for a client that has no instance. */
+    <T> CompletableFuture<T> callOrElse(Function<Registrar, CompletableFuture<T>> action, T otherwise) {
+        Registrar registrar = current.get();
+        return registrar == null ? CompletableFuture.completedFuture(otherwise) : onLoop(() -> action.apply(registrar));
+    }
+
+    /** Sets the result of a health check, which does not end OUT_OF_SERVICE. Confined to the loop. */
+    CompletableFuture<Void> reportHealth(InstanceStatus status) {
+        Registrar registrar = current.get();
+        if (registrar == null
+                || !cancelled.isDone()
+                || registrar.status() == status
+                || registrar.status() == InstanceStatus.OUT_OF_SERVICE) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return registrar.update(instance -> instance.withStatus(status));
     }
 
     private static Registrar required(@Nullable Registrar registrar) {

@@ -75,6 +75,11 @@ final class Registrar {
         return key;
     }
 
+    /** The status that the instance reports. */
+    InstanceStatus status() {
+        return registration.instance().status();
+    }
+
     /** Completes when a server accepts the registration. Fails if servers reject it; the registrar keeps trying. */
     CompletableFuture<Void> start() {
         return update(instance -> instance);

@@ -3,10 +3,12 @@ package io.rollcall.client;
 import io.rollcall.client.internal.Closing;
 import io.rollcall.client.internal.EventCounter;
 import io.rollcall.client.internal.Supervisor;
+import io.rollcall.client.internal.balancing.Balancer;
 import io.rollcall.client.internal.http.RealEnvironment;
 import io.rollcall.client.internal.servers.Failover;
 import io.rollcall.client.internal.servers.ServerList;
 import io.rollcall.client.internal.settings.CallSettings;
+import io.rollcall.client.internal.settings.HealthSettings;
 import io.rollcall.client.internal.transport.ClientEnvironment;
 import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.Instance;
@@ -22,7 +24,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A client of a service registry. It registers one instance, renews its lease, and looks up other instances, even while
@@ -31,7 +35,7 @@ import java.util.function.UnaryOperator;
  * <pre>{@code
  * ClientSettings settings = ClientSettings.builder()
  *         .server("http://localhost:8761/eureka/")
- *         .instance(Instance.of("SHOP", "shop-1", "localhost", "127.0.0.1", new Port(8080, true)))
+ *         .instance("shop", 8080)
  *         .build();
  * try (RegistryClient client = RegistryClient.start(settings)) {
  *     client.awaitReady(Duration.ofSeconds(10));
@@ -50,12 +54,15 @@ import java.util.function.UnaryOperator;
 public final class RegistryClient implements AutoCloseable {
     private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
+    final Balancer balancer;
+
     private final ClientSettings settings;
     private final ClientEnvironment environment;
     private final EventCounter events = new EventCounter();
     private final ServerList servers;
     private final LocalRegistry registry;
     private final OwnInstance own;
+    private final @Nullable HealthMonitor health;
     private final CompletableFuture<Void> ready = new CompletableFuture<>();
     private final Stages stages;
     private final Closing closing;
@@ -73,9 +80,14 @@ public final class RegistryClient implements AutoCloseable {
         this.registry = new LocalRegistry(servers, updates, settings, environment, events, this::watchMoved);
         Failover failover = new Failover(servers, environment.transport(), renewals, events, registry::serverAnswers);
         this.own = new OwnInstance(
-                instance -> new Registrar(instance, failover, renewals, calls.retry(), environment, events),
+                instance -> new Registrar(withHealth(instance), failover, renewals, calls.retry(), environment, events),
                 failover,
                 renewals);
+        HealthSettings checks = settings.health();
+        this.health = checks == null
+                ? null
+                : new HealthMonitor(checks, renewals, environment.background(), own::reportHealth);
+        this.balancer = new Balancer(settings.zone(), environment.loop()::nanos, environment.randomOfCaller());
         this.stages = new Stages(environment.callbacks(), environment.background());
         this.closing = new Closing(environment.loop(), calls.closeTimeout(), this::stop, this::release);
     }
@@ -90,11 +102,15 @@ public final class RegistryClient implements AutoCloseable {
         return start(settings, RealEnvironment.open(settings));
     }
 
-    /** Starts a client with the given clock, random numbers, threads and network, for example those of a simulator. */
+    /** Starts a client with the given clock, random numbers, threads and network. Only for Rollcall's own modules. */
     public static RegistryClient start(ClientSettings settings, ClientEnvironment environment) {
         RegistryClient client = new RegistryClient(settings, environment);
         client.begin();
         return client;
+    }
+
+    private Instance withHealth(Instance instance) {
+        return health == null ? instance : health.appliedTo(instance);
     }
 
     private void watchMoved() {
@@ -113,8 +129,9 @@ public final class RegistryClient implements AutoCloseable {
         }
         CompletableFuture<Void> registered = instance == null ? DONE : own.registered();
         CompletableFuture<Void> loaded = settings.lookUp().enabled() ? registry.start() : DONE;
+        CompletableFuture<Void> checked = health == null ? DONE : health.start();
         // Waits for the loop's next task: the current one may still have to mark the watch as live.
-        var unused = CompletableFuture.allOf(registered, loaded)
+        var unused = CompletableFuture.allOf(registered, loaded, checked)
                 .thenRunAsync(() -> {}, environment.loop()::execute)
                 .whenComplete((nothing, failure) -> ready.complete(null));
     }
@@ -174,35 +191,48 @@ public final class RegistryClient implements AutoCloseable {
 
     /**
      * Chooses one instance of an application: from this client's zone while that has one, and at random by weight.
-     * {@link Destination} has the rules for zone and weight.
+     * {@link Destination} has the rules for zone and weight. An instance that has {@linkplain #reportFailure failed} is
+     * chosen only if no other one is left.
      *
      * @param application name in any letter case
      * @return empty if the application has no instance to show
      */
     public Optional<Instance> choose(String application) {
-        return registry.having(application)
-                .ofApplication(application)
-                .choose(environment.randomOfCaller().get());
+        return choose(application, any -> true);
     }
 
-    /** Same as {@link #choose}, for the instances of a virtual address. */
+    /** Same as {@link #choose(String)}, among the instances that pass a filter. The filter runs on the calling thread. */
+    public Optional<Instance> choose(String application, Predicate<? super Instance> filter) {
+        return balancer.choose(registry.having(application).ofApplication(application), filter);
+    }
+
+    /** Same as {@link #choose(String)}, for the instances of a virtual address. */
     public Optional<Instance> chooseByVip(String vip) {
-        return registry.having(vip)
-                .ofVip(vip)
-                .choose(environment.randomOfCaller().get());
+        return balancer.choose(registry.having(vip).ofVip(vip), any -> true);
     }
 
-    /** Same as {@link #choose}, for the instances of a secure virtual address. */
+    /** Same as {@link #choose(String)}, for the instances of a secure virtual address. */
     public Optional<Instance> chooseBySecureVip(String vip) {
-        return registry.having(vip)
-                .ofSecureVip(vip)
-                .choose(environment.randomOfCaller().get());
+        return balancer.choose(registry.having(vip).ofSecureVip(vip), any -> true);
+    }
+
+    /**
+     * Reports that a call to an instance has failed. This client's choices avoid the instance for 10 s, or until its
+     * entry changes. Lists still contain it, and the registry is not notified.
+     */
+    public void reportFailure(Instance instance) {
+        balancer.avoided(instance).avoid(instance, directory().application(instance.app()));
+    }
+
+    /** The zone whose servers and instances this client prefers; empty for none. */
+    public String zone() {
+        return settings.zone();
     }
 
     /**
      * Calls {@code listener} with the instances of an application, as {@link #application} returns them: soon after
      * this call, and then after each change. Calls never overlap. Changes in quick succession may be reported by one
-     * call.
+     * call. A drain of an instance waits until the listener has returned.
      *
      * @param listener receives an immutable list; its exceptions are logged
      */
@@ -378,6 +408,39 @@ public final class RegistryClient implements AutoCloseable {
     private CompletableFuture<Drained> startDrain(Duration wait) {
         Durations.requirePositive("wait", wait);
         return own.call(registrar -> registrar.drain(wait, settings.lookUp().interval()));
+    }
+
+    /**
+     * Stops without failed calls: drains this client's instance, cancels it, waits until its callers know, and {@linkplain
+     * #close closes} the client. Keep serving until this method returns. It closes the client whatever fails.
+     *
+     * <p>If an operator has taken the instance out of service, its entry stays until its lease ends, so that this
+     * outlasts a restart.
+     *
+     * @param limit longest wait for callers, more than zero; closing can add {@code closeTimeout}
+     * @return false if some callers may still use the instance
+     */
+    public boolean drainAndClose(Duration limit) {
+        CompletableFuture<Boolean> left = leave(limit);
+        try {
+            return stages.await(left, limit, own::causes);
+        } catch (RegistryUnavailableException incomplete) {
+            return false;
+        } finally {
+            close();
+        }
+    }
+
+    /** Same as {@link #drainAndClose}, without blocking. */
+    public CompletionStage<Boolean> drainAndCloseAsync(Duration limit) {
+        return stages.ofLookUp(leave(limit)).exceptionally(closed -> false).thenCompose(hasLeft -> closeAsync()
+                .thenApply(closed -> hasLeft));
+    }
+
+    private CompletableFuture<Boolean> leave(Duration limit) {
+        Durations.requirePositive("limit", limit);
+        return own.callOrElse(
+                new GracefulStop(own, renewals, limit, settings.lookUp().interval())::run, true);
     }
 
     /**

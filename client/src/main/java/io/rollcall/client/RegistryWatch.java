@@ -1,5 +1,6 @@
 package io.rollcall.client;
 
+import io.rollcall.client.internal.Callbacks;
 import io.rollcall.client.internal.EventCounter;
 import io.rollcall.client.internal.servers.OpenWatch;
 import io.rollcall.client.internal.transport.WatchSignal;
@@ -29,15 +30,18 @@ final class RegistryWatch {
 
     private final Loop loop;
     private final EventCounter events;
+    private final Callbacks callbacks;
     private final Owner owner;
     private boolean live;
 
     /** Takes over the signals of the stream. */
-    RegistryWatch(OpenWatch stream, WatchedState state, Loop loop, EventCounter events, Owner owner) {
+    RegistryWatch(
+            OpenWatch stream, WatchedState state, Loop loop, EventCounter events, Callbacks callbacks, Owner owner) {
         this.stream = stream;
         this.state = state;
         this.loop = loop;
         this.events = events;
+        this.callbacks = callbacks;
         this.owner = owner;
         stream.handOver((from, signal) -> handle(signal));
     }
@@ -73,7 +77,7 @@ final class RegistryWatch {
         } else if (signal instanceof WatchSignal.ConfirmationWanted wanted) {
             if (live) {
                 applyLastChanges();
-                wanted.confirm().run();
+                callbacks.confirm(wanted.confirm());
             }
         } else if (signal instanceof WatchSignal.Bye bye) {
             owner.failed(this, "the server ends it: " + bye.why());

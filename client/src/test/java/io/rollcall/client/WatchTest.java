@@ -116,6 +116,30 @@ class WatchTest {
     }
 
     @Test
+    void after_its_watch_has_moved_the_client_renews_at_the_new_server_within_two_seconds() {
+        ClientRig rig = new ClientRig(
+                ClientSettings.builder()
+                        .server("http://a/eureka/")
+                        .serverOfZone("far", "http://b/eureka/")
+                        .instance(STOCK),
+                servers -> List.of("a", "b").forEach(host -> {
+                    servers.answerWatches(host, OPENED);
+                    servers.answer(host, new RegistryReply.Accepted());
+                }));
+        only(rig, snapshot("t1", ONE)).sends(new WatchSignal.Bye("the node stops"));
+        rig.advance(Duration.ofMillis(200));
+        rig.servers.takeAsked();
+
+        only(rig, snapshot("t2", ONE));
+        rig.advance(Duration.ofSeconds(2));
+
+        assertThat(rig.servers.takeAsked()).singleElement().satisfies(asked -> {
+            assertThat(asked.host()).isEqualTo("b");
+            assertThat(asked.request()).isInstanceOf(RegistryRequest.Renew.class);
+        });
+    }
+
+    @Test
     void simultaneous_changes_create_one_new_directory() {
         ClientRig rig = rig("a");
         ScriptedServers.Watch watch = only(rig, snapshot("t1"));

@@ -20,7 +20,7 @@ class FoldersTest {
 
     private static final Path PROJECT = Path.of("..");
     private static final List<String> MODULES =
-            List.of("client", "client/spring", "client/spring-test", "replication", "raft", "server");
+            List.of("client", "client/grpc", "client/spring", "client/spring-test", "replication", "raft", "server");
 
     /** The public types of the client are released, so they cannot move. */
     private static final Path CLIENT_API = PROJECT.resolve("client/src/main/java/io/rollcall/client");

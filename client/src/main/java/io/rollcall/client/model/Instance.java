@@ -46,8 +46,25 @@ public record Instance(
         metadata = Pairs.copyOf(metadata);
     }
 
-    /** Returns an instance that has Eureka's defaults for all other fields. */
+    /**
+     * Returns an instance that is UP at a plain port, with the id {@code HOST:APP:PORT}.
+     *
+     * @param host the name or IP address that callers use
+     * @throws InvalidInstanceException if a name is blank, or the port is not 1 to 65535
+     */
+    public static Instance of(String app, String host, int port) {
+        return of(app, host + ":" + app + ":" + port, host, host, new Port(port, true));
+    }
+
+    /**
+     * Returns an instance that has Eureka's defaults for all other fields.
+     *
+     * @throws InvalidInstanceException if a name is blank, or the port is enabled and 0
+     */
     public static Instance of(String app, String id, String hostName, String ipAddr, Port port) {
+        if (port.enabled() && port.number() == 0) {
+            throw new InvalidInstanceException("nobody can call port 0; give the port that the server has bound");
+        }
         return new Instance(
                 new InstanceKey(app, id),
                 true,

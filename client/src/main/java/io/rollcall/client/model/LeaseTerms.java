@@ -10,9 +10,12 @@ public record LeaseTerms(int renewalSeconds, int durationSeconds) {
     /** Eureka's defaults: a renewal every 30 s, and expiry 90 s after the last one. */
     public static final LeaseTerms DEFAULT = new LeaseTerms(30, 90);
 
-    /** Replaces values of zero or less by the defaults, as Eureka does. */
+    /** @throws InvalidInstanceException if a time is less than 1 s */
     public LeaseTerms {
-        renewalSeconds = renewalSeconds > 0 ? renewalSeconds : 30;
-        durationSeconds = durationSeconds > 0 ? durationSeconds : 90;
+        if (renewalSeconds < 1 || durationSeconds < 1) {
+            throw new InvalidInstanceException(
+                    "a lease needs a renewal interval and a duration of at least 1 s, but has " + renewalSeconds
+                            + " s and " + durationSeconds + " s");
+        }
     }
 }

@@ -214,7 +214,9 @@ public final class InstanceDraft {
                 port.build(),
                 securePort.build(),
                 dataCenter == null ? DataCenter.MY_OWN : dataCenter,
-                new LeaseTerms(leaseSeconds("renewalIntervalInSecs"), leaseSeconds("durationInSecs")),
+                new LeaseTerms(
+                        leaseSeconds("renewalIntervalInSecs", LeaseTerms.DEFAULT.renewalSeconds()),
+                        leaseSeconds("durationInSecs", LeaseTerms.DEFAULT.durationSeconds())),
                 metadata,
                 new Links(
                         text.get("homePageUrl"),
@@ -267,8 +269,10 @@ public final class InstanceDraft {
         };
     }
 
-    private int leaseSeconds(String field) {
-        return (int) Math.max(Math.min(leaseTimes.getOrDefault(field, 0L), Integer.MAX_VALUE), 0);
+    /** Replaces a value of zero or less by the default, as Eureka does. */
+    private int leaseSeconds(String field, int fallback) {
+        long seconds = leaseTimes.getOrDefault(field, 0L);
+        return seconds > 0 ? (int) Math.min(seconds, Integer.MAX_VALUE) : fallback;
     }
 
     private long millis(String field, long fallback) {

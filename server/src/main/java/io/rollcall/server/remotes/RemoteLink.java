@@ -149,7 +149,7 @@ final class RemoteLink implements ObservedTransport.Observer {
         var lookUp = new LookUpSettings(
                 true, limits.poll, false, true, NO_DISTRUST, null, maxListBytes(), LookUpScope.EVERYTHING);
         RegistryClient started = RegistryClient.start(
-                new ClientSettings(access.servers(), "", null, lookUp, RemoteAccess.CALLS, "", LoginFiles.NONE),
+                new ClientSettings(access.servers(), "", null, lookUp, RemoteAccess.CALLS, "", LoginFiles.NONE, null),
                 new ClientEnvironment(
                         loop,
                         environment.wall(),

@@ -83,6 +83,7 @@ class OwnRepositoryTest {
                     .containsExactlyInAnyOrder(
                             "rollcall-bom",
                             "rollcall-client",
+                            "rollcall-grpc",
                             "rollcall-spring-boot-starter",
                             "rollcall-spring-boot-test");
             assertThat(shell.run("cat company/io/rollcall/*/*/*.pom"))

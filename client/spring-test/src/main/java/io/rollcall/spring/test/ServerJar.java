@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
@@ -20,11 +21,14 @@ final class ServerJar {
 
     private ServerJar() {}
 
-    /** @param nacos 0 if the node serves no Nacos clients */
-    record Ports(int main, int nacos) {}
+    /**
+     * @param nacos 0 if the node serves no Nacos clients
+     * @param isDelivered waits briefly, and tells whether all watchers know each change so far
+     */
+    record Running(int main, int nacos, BooleanSupplier isDelivered) {}
 
     /** Starts a node, which runs until the JVM ends. */
-    static Ports start(boolean servesNacos) {
+    static Running start(boolean servesNacos) {
         Thread caller = Thread.currentThread();
         ClassLoader before = caller.getContextClassLoader();
         try {
@@ -36,7 +40,7 @@ final class ServerJar {
             var node = (Function<Boolean, List<Integer>>)
                     server.loadClass(NODE).getConstructor().newInstance();
             List<Integer> ports = node.apply(servesNacos);
-            return new Ports(ports.get(0), ports.get(1));
+            return new Running(ports.get(0), ports.get(1), (BooleanSupplier) node);
         } catch (ReflectiveOperationException wrongJar) {
             throw new IllegalStateException("rollcall.jar in this module is broken", wrongJar);
         } finally {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,15 +21,17 @@ final class SharedNode {
 
     private final String url;
     private final String nacosAddress;
+    private final BooleanSupplier isDelivered;
     private final RegistryClient client;
     /** The clients of the applications under test, with the only names that each follows. */
     private final Map<RegistryClient, List<String>> applications = new ConcurrentHashMap<>();
 
     private final Set<DiscoveryView> views = ConcurrentHashMap.newKeySet();
 
-    private SharedNode(ServerJar.Ports ports) {
-        url = "http://127.0.0.1:" + ports.main() + "/eureka/";
-        nacosAddress = "127.0.0.1:" + ports.nacos();
+    private SharedNode(ServerJar.Running node) {
+        isDelivered = node.isDelivered();
+        url = "http://127.0.0.1:" + node.main() + "/eureka/";
+        nacosAddress = "127.0.0.1:" + node.nacos();
         client = RegistryClient.start(ClientSettings.builder()
                 .server(url)
                 .everyStatus()
@@ -81,7 +84,8 @@ final class SharedNode {
     /** @param instances those of every status, while other clients may return only those that are up */
     boolean isKnownToApplications(String name, List<Instance> instances) {
         return isKnownToStarters(name, instances)
-                && views.stream().allMatch(view -> view.knows(name, client.directory()));
+                && views.stream().allMatch(view -> view.knows(name, client.directory()))
+                && isDelivered.getAsBoolean();
     }
 
     private boolean isKnownToStarters(String name, List<Instance> instances) {

@@ -28,7 +28,8 @@ public final class TestRegistry {
     }
 
     /**
-     * Registers an instance that is up, at a port of this machine. Returns when the application under test knows it.
+     * Registers an instance that is up, at a port of this machine. Returns when the application under test and each
+     * client that watches the registry know it.
      *
      * @return renews the instance, changes its status or metadata, and removes it when closed, at latest after the test
      */

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * parameter.
  *
  * <p>The application of a Spring Boot test uses this registry, through the Rollcall starter, Spring Cloud's Eureka
- * client or Spring Cloud Alibaba's Nacos client. Without Spring, {@link TestRegistry#url} has its address.
+ * client or Spring Cloud Alibaba's Nacos client. Other tests need no Spring, and give {@link TestRegistry#url} to their client.
  *
  * <pre>{@code
  * @SpringBootTest

@@ -1,5 +1,6 @@
 package io.rollcall.spring.balancing;
 
+import io.rollcall.client.internal.balancing.FailedCall;
 import java.util.List;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.reactive.LoadBalancerClientRequestTransformer;
@@ -23,7 +24,8 @@ final class RepeatingExchangeFilter extends ReactorLoadBalancerExchangeFilterFun
     public Mono<ClientResponse> filter(ClientRequest request, ExchangeFunction next) {
         return Mono.defer(() -> super.filter(request, next))
                 .retryWhen(Retry.max(FailedCall.MOST_CALLS - 1)
-                        .filter(failure -> FailedCall.mayBeRepeated(request.method(), failure))
+                        .filter(failure -> FailedCall.mayBeRepeated(
+                                FailedCall.isSafe(request.method().name()), failure))
                         .onRetryExhaustedThrow((retry, signal) -> signal.failure()));
     }
 }

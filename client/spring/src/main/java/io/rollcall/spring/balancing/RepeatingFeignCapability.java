@@ -4,11 +4,11 @@ import feign.Capability;
 import feign.Client;
 import feign.Request;
 import feign.Response;
+import io.rollcall.client.internal.balancing.FailedCall;
 import java.io.IOException;
 import org.springframework.cloud.openfeign.loadbalancer.FeignBlockingLoadBalancerClient;
 import org.springframework.cloud.openfeign.loadbalancer.RetryableFeignBlockingLoadBalancerClient;
 import org.springframework.core.Ordered;
-import org.springframework.http.HttpMethod;
 
 /** Makes each balanced client of OpenFeign ask another instance if one is gone. Public, because Feign reflects on it. */
 public final class RepeatingFeignCapability implements Capability, Ordered {
@@ -30,9 +30,9 @@ public final class RepeatingFeignCapability implements Capability, Ordered {
     private record Repeating(Client balanced, boolean alsoIfSent) implements Client {
         @Override
         public Response execute(Request request, Request.Options options) throws IOException {
-            HttpMethod method =
-                    alsoIfSent ? HttpMethod.valueOf(request.httpMethod().name()) : null;
-            return FailedCall.repeating(method, () -> balanced.execute(request, options));
+            boolean isIdempotent =
+                    alsoIfSent && FailedCall.isSafe(request.httpMethod().name());
+            return FailedCall.repeating(isIdempotent, () -> balanced.execute(request, options));
         }
     }
 }

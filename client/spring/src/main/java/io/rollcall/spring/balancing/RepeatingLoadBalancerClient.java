@@ -1,5 +1,6 @@
 package io.rollcall.spring.balancing;
 
+import io.rollcall.client.internal.balancing.FailedCall;
 import java.io.IOException;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.HttpRequestLoadBalancerRequest;
@@ -17,10 +18,9 @@ final class RepeatingLoadBalancerClient extends BlockingLoadBalancerClient {
 
     @Override
     public <T> T execute(String serviceId, LoadBalancerRequest<T> request) throws IOException {
-        var method = request instanceof HttpRequestLoadBalancerRequest<T> http
-                ? http.getHttpRequest().getMethod()
-                : null;
-        return FailedCall.repeating(method, () -> super.execute(serviceId, request));
+        boolean isIdempotent = request instanceof HttpRequestLoadBalancerRequest<T> http
+                && FailedCall.isSafe(http.getHttpRequest().getMethod().name());
+        return FailedCall.repeating(isIdempotent, () -> super.execute(serviceId, request));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.rollcall.spring.balancing;
 
+import io.rollcall.client.internal.balancing.FailedCall;
 import java.net.URI;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
@@ -37,7 +38,8 @@ record RepeatingProxyExchange(ProxyExchange single, LoadBalancerClient balancer)
                 choice.refused().failed(instance, failure);
                 boolean again = call < FailedCall.MOST_CALLS
                         && body.canReplay()
-                        && FailedCall.mayBeRepeated(request.getMethod(), failure);
+                        && FailedCall.mayBeRepeated(
+                                FailedCall.isSafe(request.getMethod().name()), failure);
                 instance = again ? balancer.choose(choice.service(), choice.request()) : null;
                 if (instance == null) {
                     throw failure;

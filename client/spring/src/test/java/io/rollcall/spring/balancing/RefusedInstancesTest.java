@@ -2,6 +2,7 @@ package io.rollcall.spring.balancing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.internal.balancing.AvoidedInstances;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.Port;
 import io.rollcall.spring.RollcallServiceInstance;
@@ -160,7 +161,7 @@ class RefusedInstancesTest {
 
     @Test
     void instances_beyond_the_limit_stay_in_the_list() {
-        List<Instance> many = IntStream.rangeClosed(1, RefusedInstances.MOST_ADDRESSES + 2)
+        List<Instance> many = IntStream.rangeClosed(1, AvoidedInstances.MOST_ADDRESSES + 2)
                 .mapToObj(port -> instance("o-" + port, port))
                 .toList();
         List<ServiceInstance> list =

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * The instances of one application or virtual address, with weighted random choice. Everything that a choice needs is
@@ -23,7 +24,7 @@ public final class Candidates {
     private final double[] bounds;
 
     /** {@code instances} are in the order in which look-ups return them; an empty {@code zone} prefers none. */
-    Candidates(List<Instance> instances, String zone) {
+    public Candidates(List<Instance> instances, String zone) {
         this.all = List.copyOf(instances);
         List<Rated> rated = all.stream()
                 .map(instance -> new Rated(instance, Destination.of(instance)))
@@ -46,6 +47,11 @@ public final class Candidates {
     /** All instances, regardless of zone and weight. */
     public List<Instance> all() {
         return all;
+    }
+
+    /** The instances that {@link #choose} can return. */
+    public Stream<Instance> eligible() {
+        return choices.stream().map(Optional::orElseThrow);
     }
 
     /** Chooses an instance in proportion to its weight. */

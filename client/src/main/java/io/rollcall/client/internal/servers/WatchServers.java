@@ -111,6 +111,13 @@ public final class WatchServers {
         servers.failed(server, nowNanos);
     }
 
+    /** Makes requests follow a watch to its new server, because a node that stops may still accept them for a moment. */
+    public void replaced(ServerAddress lost, ServerAddress next, long nowNanos) {
+        if (!lost.equals(next) && servers.all().contains(lost)) {
+            servers.failed(lost, nowNanos);
+        }
+    }
+
     public void stable(ServerAddress server) {
         blocks.remove(server);
     }

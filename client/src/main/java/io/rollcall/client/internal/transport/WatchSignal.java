@@ -67,8 +67,8 @@ public sealed interface WatchSignal {
     /**
      * The server asks this client to confirm a drain.
      *
-     * @param confirm sends the confirmation, and must not block; the client runs it once look-ups show all earlier
-     *     changes
+     * @param confirm sends the confirmation, and must not block; the client runs it once look-ups and listeners
+     *     have all earlier changes
      */
     record ConfirmationWanted(Runnable confirm) implements WatchSignal {}
 

@@ -7,6 +7,7 @@ import io.rollcall.client.internal.http.ClientAccess;
 import io.rollcall.client.internal.http.HttpTransport;
 import io.rollcall.client.internal.http.RealEnvironment;
 import io.rollcall.client.internal.net.OutgoingRequest;
+import io.rollcall.client.internal.net.OwnAddress;
 import io.rollcall.client.internal.transport.ClientEnvironment;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.Namespace;
@@ -16,8 +17,6 @@ import io.rollcall.server.cli.console.OptionValue;
 import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.logging.Words;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -145,14 +144,10 @@ public record NodeClient(
 
     /** Returns the address of this machine from which it reaches the first node. Sends nothing. */
     public InetAddress ownAddress() {
-        URI first = addresses.get(0).root();
-        try (DatagramSocket socket = new DatagramSocket()) {
-            socket.connect(InetAddress.getByName(first.getHost()), first.getPort() > 0 ? first.getPort() : 80);
-            return socket.getLocalAddress();
-        } catch (IOException | UncheckedIOException unreachable) {
-            throw new CommandFailedException("cannot find out the address of this machine, because it does not reach "
-                    + addresses.get(0) + "; name it with --host");
-        }
+        return OwnAddress.towards(addresses.get(0).root())
+                .orElseThrow(() -> new CommandFailedException(
+                        "cannot find out the address of this machine, because it does not reach " + addresses.get(0)
+                                + "; name it with --host"));
     }
 
     /**

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -64,12 +65,10 @@ class JavaProgramsIT {
                 .isZero();
     }
 
-    /** Writes the manual's program, and registers the instance that it looks up. */
+    /** Writes the program of release 8's manual, and registers the instance that it looks up. */
     private String example(String firstLine) throws IOException {
         node.post("/eureka/apps/ORDERS", InstanceBody.up("ORDERS", "o-1")).expect(204);
-        String source = Files.readString(MANUAL)
-                .split("```java", 2)[1]
-                .split("```", 2)[0]
+        String source = Files.readString(Path.of("src/test/resources/fixtures/releases/Shop.java.txt"))
                 .replace("http://localhost:8761", node.url())
                 .replace("ofSeconds(10)", "ofSeconds(" + PATIENCE.toSeconds() + ")");
         return Files.writeString(folder.resolve("Shop.java"), firstLine + source)
@@ -80,8 +79,35 @@ class JavaProgramsIT {
         assertThat(run(0, arguments)).contains("ORDERS is at ", "registered SHOP/shop-1", "cancelled SHOP/shop-1");
     }
 
+    /** Starts a program of the manual, which uses a namespace of its own here. */
+    private TestProcess startOfManual(int block, String name) throws IOException {
+        String source = Files.readString(MANUAL)
+                .split("```java", -1)[block]
+                .split("```", 2)[0]
+                .replace("http://localhost:8761", node.url() + "/ns/manual")
+                .replace("ofSeconds(10)", "ofSeconds(" + PATIENCE.toSeconds() + ")");
+        return TestProcess.java(List.of(
+                "-cp",
+                CLASS_PATH,
+                Files.writeString(folder.resolve(name), source).toString()));
+    }
+
     @Test
-    void the_program_of_the_manual_runs() throws IOException {
+    void the_programs_of_the_manual_run() throws IOException {
+        try (TestProcess orders = startOfManual(1, "Orders.java");
+                TestProcess shop = startOfManual(2, "Shop.java")) {
+            String port = orders.awaitLine(Pattern.compile("registered ORDERS/127.0.0.1:orders:(\\d+) as UP"), PATIENCE)
+                    .group(1);
+            shop.awaitLine(Pattern.compile("answered by http://127.0.0.1:" + port + "/"), PATIENCE);
+
+            orders.stop();
+
+            assertThat(orders.output()).contains("cancelled ORDERS/");
+        }
+    }
+
+    @Test
+    void the_program_of_the_last_release_runs() throws IOException {
         assertExampleRuns("-cp", CLASS_PATH, example(""));
     }
 

@@ -1,8 +1,9 @@
-package io.rollcall.spring.balancing;
+package io.rollcall.client.internal.balancing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
@@ -10,8 +11,6 @@ import java.net.UnknownHostException;
 import java.net.http.HttpConnectTimeoutException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.springframework.http.HttpMethod;
-import org.springframework.web.client.ResourceAccessException;
 
 class FailedCallTest {
     @Test
@@ -22,28 +21,25 @@ class FailedCallTest {
                 new HttpConnectTimeoutException("t"),
                 new SocketTimeoutException("Connect timed out"))) {
             assertThat(FailedCall.isUnconnected(failure)).isTrue();
-            assertThat(FailedCall.mayBeRepeated(HttpMethod.POST, new ResourceAccessException("I/O error", failure)))
+            assertThat(FailedCall.mayBeRepeated(false, new UncheckedIOException(failure)))
                     .isTrue();
-            assertThat(FailedCall.mayBeRepeated(null, failure)).isTrue();
         }
     }
 
     @Test
     void only_methods_that_change_nothing_are_repeated_after_something_was_sent() {
         IOException reset = new IOException("Connection reset");
-        assertThat(FailedCall.mayBeRepeated(HttpMethod.GET, reset)).isTrue();
-        assertThat(FailedCall.mayBeRepeated(HttpMethod.HEAD, reset)).isTrue();
-        for (HttpMethod method : List.of(HttpMethod.POST, HttpMethod.PUT, HttpMethod.DELETE, HttpMethod.PATCH)) {
-            assertThat(FailedCall.mayBeRepeated(method, reset)).isFalse();
-        }
-        assertThat(FailedCall.mayBeRepeated(null, reset)).isFalse();
+        assertThat(FailedCall.mayBeRepeated(true, reset)).isTrue();
+        assertThat(FailedCall.mayBeRepeated(false, reset)).isFalse();
+        assertThat(List.of("GET", "HEAD")).allMatch(FailedCall::isSafe);
+        assertThat(List.of("POST", "PUT", "DELETE", "PATCH")).noneMatch(FailedCall::isSafe);
     }
 
     @Test
     void timeouts_and_errors_of_the_application_are_not_repeated() {
-        assertThat(FailedCall.mayBeRepeated(HttpMethod.GET, new SocketTimeoutException("Read timed out")))
+        assertThat(FailedCall.mayBeRepeated(true, new SocketTimeoutException("Read timed out")))
                 .isFalse();
-        assertThat(FailedCall.mayBeRepeated(HttpMethod.GET, new IllegalStateException("bug")))
+        assertThat(FailedCall.mayBeRepeated(true, new IllegalStateException("bug")))
                 .isFalse();
     }
 

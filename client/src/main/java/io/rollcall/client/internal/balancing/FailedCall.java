@@ -1,4 +1,4 @@
-package io.rollcall.spring.balancing;
+package io.rollcall.client.internal.balancing;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -8,33 +8,33 @@ import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpTimeoutException;
-import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.springframework.http.HttpMethod;
 
 /** What the failure of a call says about the instance. */
-final class FailedCall {
+public final class FailedCall {
     /** Calls of one request, at different instances. More could take longer than its caller waits. */
-    static final int MOST_CALLS = 4;
-
-    private static final Set<HttpMethod> REPEATABLE = Set.of(HttpMethod.GET, HttpMethod.HEAD);
+    public static final int MOST_CALLS = 4;
 
     private FailedCall() {}
 
     /** A call for which the balancer chooses an instance each time. */
-    interface Balanced<T> {
+    public interface Balanced<T> {
         T call() throws IOException;
     }
 
+    /** Whether requests with this HTTP method change nothing. */
+    public static boolean isSafe(String method) {
+        return method.equals("GET") || method.equals("HEAD");
+    }
+
     /** Calls again while {@link #mayBeRepeated} allows it, and throws the last failure. */
-    static <T> T repeating(@Nullable HttpMethod method, Balanced<T> balanced) throws IOException {
+    public static <T> T repeating(boolean isIdempotent, Balanced<T> balanced) throws IOException {
         for (int call = 1; ; call++) {
             try {
                 return balanced.call();
             } catch (IOException failure) {
-                if (call == MOST_CALLS || !mayBeRepeated(method, failure)) {
+                if (call == MOST_CALLS || !mayBeRepeated(isIdempotent, failure)) {
                     throw failure;
                 }
             }
@@ -42,7 +42,7 @@ final class FailedCall {
     }
 
     /** Whether no connection was made, so that the instance has received nothing. */
-    static boolean isUnconnected(Throwable failure) {
+    public static boolean isUnconnected(Throwable failure) {
         return isConnectTimeout(failure)
                 || causes(failure)
                         .anyMatch(cause -> cause instanceof ConnectException || cause instanceof UnknownHostException);
@@ -65,15 +65,12 @@ final class FailedCall {
     }
 
     /**
-     * Whether another instance may be asked. After something was sent, only for methods that change nothing. A timeout
-     * is not repeated, because the caller's patience has ended.
-     *
-     * @param method null if unknown
+     * Whether another instance may be asked. After something was sent, only if the request may run twice. A
+     * timeout is not repeated, because the caller's patience has ended.
      */
-    static boolean mayBeRepeated(@Nullable HttpMethod method, Throwable failure) {
+    public static boolean mayBeRepeated(boolean isIdempotent, Throwable failure) {
         return isUnconnected(failure)
-                || (method != null
-                        && REPEATABLE.contains(method)
+                || (isIdempotent
                         && causes(failure).anyMatch(IOException.class::isInstance)
                         && causes(failure).noneMatch(FailedCall::isTimeout));
     }
