@@ -153,16 +153,12 @@ public final class AccessFile {
         return texts.stream().allMatch(String::isBlank);
     }
 
-    private static List<String> readLines(Path file) {
+    static List<String> readLines(Path file) {
         try {
-            return text(file).lines();
+            return TextFile.read(file, MAX_BYTES).lines();
         } catch (IOException unreadable) {
             throw new InvalidConfigException(file + " cannot be read: " + TextFile.reason(unreadable));
         }
-    }
-
-    static TextFile text(Path file) throws IOException {
-        return TextFile.read(file, MAX_BYTES);
     }
 
     /** @throws InvalidConfigException if a line is wrong; names the line and the cause */

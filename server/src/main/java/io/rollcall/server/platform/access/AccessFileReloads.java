@@ -2,8 +2,6 @@ package io.rollcall.server.platform.access;
 
 import io.rollcall.client.loop.Loop;
 import io.rollcall.server.platform.config.InvalidConfigException;
-import io.rollcall.server.platform.files.TextFile;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -81,16 +79,16 @@ final class AccessFileReloads {
 
     private Reading read() {
         try {
-            return new Reading(AccessFile.text(file).lines(), "");
-        } catch (IOException unreadable) {
-            return new Reading(List.of(), TextFile.reason(unreadable));
+            return new Reading(AccessFile.readLines(file), "");
+        } catch (InvalidConfigException unreadable) {
+            return new Reading(List.of(), String.valueOf(unreadable.getMessage()));
         }
     }
 
     private void decide(Reading now) {
         try {
             if (!now.failure.isEmpty()) {
-                throw new InvalidConfigException(file + " cannot be read: " + now.failure);
+                throw new InvalidConfigException(now.failure);
             }
             AccessFile next = AccessFile.parse(file, now.lines);
             changed.accept(next);

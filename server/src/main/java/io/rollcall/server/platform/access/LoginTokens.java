@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,8 +24,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,8 +56,6 @@ public final class LoginTokens {
         }
     }
 
-    private static final String ALGORITHM = "HmacSHA256";
-
     /** The use, the end in seconds since the epoch, the name, and the signature. No generated secret has a dot. */
     private static final Pattern FORM = Pattern.compile("[a-z]+\\.([0-9]{1,12})\\.([\\w-]{1,700})\\.[\\w-]{43}");
 
@@ -73,7 +68,7 @@ public final class LoginTokens {
     private final InstantSource wall;
 
     /** The first one signs, and all are accepted. */
-    private volatile List<SecretKeySpec> keys;
+    private volatile List<byte[]> keys;
 
     LoginTokens(Config config, InstantSource wall, RandomGenerator random) {
         this.wall = wall;
@@ -93,10 +88,10 @@ public final class LoginTokens {
         }
     }
 
-    private static SecretKeySpec key(byte[] secret) {
+    private static byte[] key(byte[] secret) {
         MessageDigest digest = Sha256.newDigest();
         digest.update(utf8("rollcall login token\n"));
-        return new SecretKeySpec(digest.digest(secret), ALGORITHM);
+        return digest.digest(secret);
     }
 
     void signWith(List<byte[]> clusterSecrets) {
@@ -120,7 +115,7 @@ public final class LoginTokens {
         }
         String name = decoded(parts.group(2));
         for (AccessFile.Entry entry : known.lines(name)) {
-            for (SecretKeySpec key : keys) {
+            for (byte[] key : keys) {
                 if (MessageDigest.isEqual(utf8(token(key, use, entry, end)), utf8(token))) {
                     return entry;
                 }
@@ -129,7 +124,7 @@ public final class LoginTokens {
         return null;
     }
 
-    private static String token(SecretKeySpec key, Use use, AccessFile.Entry entry, long end) {
+    private static String token(byte[] key, Use use, AccessFile.Entry entry, long end) {
         String head =
                 use.prefix + "." + end + "." + encoded(utf8(entry.identity().name())) + ".";
         return head + signature(key, head + entry.secret().text());
@@ -176,14 +171,8 @@ public final class LoginTokens {
         return new String(Base64.getUrlDecoder().decode(base64), StandardCharsets.UTF_8);
     }
 
-    private static String signature(SecretKeySpec key, String text) {
-        try {
-            Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(key);
-            return encoded(mac.doFinal(utf8(text)));
-        } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("every Java runtime has " + ALGORITHM, impossible);
-        }
+    private static String signature(byte[] key, String text) {
+        return encoded(Hmac.sha256(key, utf8(text)));
     }
 
     private static String encoded(byte[] bytes) {

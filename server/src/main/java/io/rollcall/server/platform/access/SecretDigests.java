@@ -1,22 +1,18 @@
 package io.rollcall.server.platform.access;
 
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * HMACs by which two nodes can compare texts with secrets, such as their access files. Their keys are the cluster secrets,
  * so a reader cannot use them to test guessed passwords.
  */
 public final class SecretDigests {
-    private static final String ALGORITHM = "HmacSHA256";
     private static final int ID_BYTES = 4;
     private static final int DIGEST_BYTES = 16;
 
@@ -44,12 +40,6 @@ public final class SecretDigests {
     }
 
     private static String hmac(byte[] secret, String text, int bytes) {
-        try {
-            Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(new SecretKeySpec(secret, ALGORITHM));
-            return HexFormat.of().formatHex(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)), 0, bytes);
-        } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("every Java runtime has " + ALGORITHM, impossible);
-        }
+        return HexFormat.of().formatHex(Hmac.sha256(secret, text.getBytes(StandardCharsets.UTF_8)), 0, bytes);
     }
 }

@@ -1,5 +1,6 @@
 package io.rollcall.server.platform.discovery;
 
+import io.rollcall.client.model.internal.HostAndPort;
 import io.rollcall.replication.peer.PeerAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -54,7 +55,7 @@ public enum AddressForm {
     abstract PeerAddress read(String text, URI uri, String root);
 
     String url(String scheme, String host, int port) {
-        return scheme + "://" + host + ":" + port + defaultPath;
+        return scheme + "://" + HostAndPort.join(host, port) + defaultPath;
     }
 
     /** @param text the address as configured, for messages */

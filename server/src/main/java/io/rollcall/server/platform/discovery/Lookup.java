@@ -29,11 +29,11 @@ public record Lookup(Dns dns, AddressForm form, String scheme) {
             texts = List.of(url.start() + url.host() + url.end());
         } else if (source instanceof PeerSource.Name name) {
             texts = dns.addresses(name.host()).stream()
-                    .map(address -> url(address, name.port()))
+                    .map(address -> form.url(scheme, address, name.port()))
                     .toList();
         } else if (source instanceof PeerSource.Service service) {
             texts = dns.targets(service.name()).stream()
-                    .map(target -> url(target.host(), target.port()))
+                    .map(target -> form.url(scheme, target.host(), target.port()))
                     .toList();
         } else if (source instanceof PeerSource.Listed listed) {
             texts = lines(listed.file());
@@ -65,10 +65,6 @@ public record Lookup(Dns dns, AddressForm form, String scheme) {
         return url == null
                 ? List.of(text)
                 : dns.addresses(url.host()).stream().map(url::at).toList();
-    }
-
-    private String url(String host, int port) {
-        return form.url(scheme, host.contains(":") ? "[" + host + "]" : host, port);
     }
 
     /** Reads addresses, separated by line ends or commas, with or without quotes. A # begins a comment. */

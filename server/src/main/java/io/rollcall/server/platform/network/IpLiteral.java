@@ -1,7 +1,6 @@
 package io.rollcall.server.platform.network;
 
 import io.rollcall.client.model.internal.HostAndPort;
-import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Optional;
@@ -41,7 +40,8 @@ public final class IpLiteral {
         return of(address.getAddress());
     }
 
-    static InetAddress of(byte[] address) {
+    /** Returns the address with these 4 or 16 bytes. */
+    public static InetAddress of(byte[] address) {
         try {
             return InetAddress.getByAddress(address);
         } catch (UnknownHostException impossible) {
@@ -50,7 +50,6 @@ public final class IpLiteral {
     }
 
     public static String withPort(InetAddress address, int port) {
-        String host = address.getHostAddress();
-        return (address instanceof Inet6Address ? "[" + host + "]" : host) + ":" + port;
+        return HostAndPort.join(address.getHostAddress(), port);
     }
 }

@@ -2,7 +2,6 @@ package io.rollcall.server.protocol.dns;
 
 import java.net.Inet4Address;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
@@ -99,14 +98,6 @@ final class Domain {
                     : Optional.empty();
         } catch (TextParseException invalid) {
             return Optional.empty();
-        }
-    }
-
-    static InetAddress addressOf(QueryName.Address name) {
-        try {
-            return InetAddress.getByAddress(HexFormat.of().parseHex(name.hex()));
-        } catch (UnknownHostException impossible) {
-            throw new IllegalStateException("an address name has 4 or 16 bytes", impossible);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.rollcall.server.protocol.dns;
 
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.platform.network.IpLiteral;
 import io.rollcall.server.protocol.dns.Offers.NamedHost;
 import io.rollcall.server.protocol.dns.QueryName.Form;
 import io.rollcall.server.protocol.dns.QueryName.Reading;
@@ -16,6 +17,7 @@ import io.rollcall.server.registry.watch.Pollers;
 import io.rollcall.server.registry.watch.WatchHub;
 import java.net.Inet4Address;
 import java.net.InetAddress;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -74,7 +76,7 @@ final class ServiceZone {
         if (name instanceof QueryName.Service service) {
             code = answer(service, type, client, out);
         } else if (name instanceof QueryName.Address named) {
-            InetAddress address = Domain.addressOf(named);
+            InetAddress address = IpLiteral.of(HexFormat.of().parseHex(named.hex()));
             if (type == Type.ANY || type == (address instanceof Inet4Address ? Type.A : Type.AAAA)) {
                 out.answer(Domain.fixedAddress(address));
             }

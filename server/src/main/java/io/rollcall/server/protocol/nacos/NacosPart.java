@@ -156,14 +156,12 @@ public final class NacosPart implements Feature.Part {
         udp.start(bind, network);
         listen(bind, network);
 
-        every(pushLoop, Duration.ofSeconds(1), hub::tick);
-        every(pushLoop, Duration.ofSeconds(1), hub.absent().start(node.peers().questions()));
-        every(leaseLoop, GrpcSessions.TICK, sessions::tick);
-        every(
-                leaseLoop,
-                ClientMoves.TICK,
-                ClientMoves.start(sessions, node::mayBeRead, node.standing(), node.peers())::tick);
-        every(pushLoop, GrpcSessions.TICK, udp::expire);
+        pushLoop.every(Duration.ofSeconds(1), hub::tick);
+        pushLoop.every(Duration.ofSeconds(1), hub.absent().start(node.peers().questions()));
+        leaseLoop.every(GrpcSessions.TICK, sessions::tick);
+        leaseLoop.every(
+                ClientMoves.TICK, ClientMoves.start(sessions, node::mayBeRead, node.standing(), node.peers())::tick);
+        pushLoop.every(GrpcSessions.TICK, udp::expire);
         log.info("Nacos clients can use port {}, and gRPC at port {}", port(), port() + NacosFeature.GRPC_OFFSET);
     }
 
@@ -187,13 +185,6 @@ public final class NacosPart implements Feature.Part {
                 server.close();
             }
         }
-    }
-
-    private static void every(Loop loop, Duration interval, Runnable task) {
-        loop.after(interval, () -> {
-            every(loop, interval, task);
-            task.run();
-        });
     }
 
     public GrpcSessions sessions() {

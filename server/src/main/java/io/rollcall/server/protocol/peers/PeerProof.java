@@ -2,15 +2,13 @@ package io.rollcall.server.protocol.peers;
 
 import io.rollcall.client.wire.Sha256;
 import io.rollcall.replication.record.NodeId;
+import io.rollcall.server.platform.access.Hmac;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.random.RandomGenerator;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,11 +20,6 @@ final class PeerProof {
 
     private static final Base64.Encoder TEXT = Base64.getUrlEncoder().withoutPadding();
 
-    private static final String HMAC = "HmacSHA256";
-
-    /** Each thread reuses its Mac, because creating one costs more than signing a short message. */
-    private static final ThreadLocal<Mac> MACS = ThreadLocal.withInitial(PeerProof::newMac);
-
     private static final ThreadLocal<MessageDigest> DIGESTS = ThreadLocal.withInitial(Sha256::newDigest);
 
     private final byte[] key;
@@ -35,14 +28,6 @@ final class PeerProof {
     private PeerProof(byte[] key, String purpose) {
         this.key = key;
         with(purpose);
-    }
-
-    private static Mac newMac() {
-        try {
-            return Mac.getInstance(HMAC);
-        } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("every Java has HmacSHA256", impossible);
-        }
     }
 
     static byte[] hello(byte[] secret, NodeId sender, String nonce) {
@@ -111,14 +96,7 @@ final class PeerProof {
     }
 
     private byte[] end() {
-        Mac mac = MACS.get();
-        try {
-            mac.init(new SecretKeySpec(key, HMAC));
-        } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("an HMAC takes any key", impossible);
-        }
-
-        return mac.doFinal(parts.toByteArray());
+        return Hmac.sha256(key, parts.toByteArray());
     }
 
     /** Draws an unpredictable text. */

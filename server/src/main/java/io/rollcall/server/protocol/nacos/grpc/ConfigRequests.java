@@ -1,6 +1,5 @@
 package io.rollcall.server.protocol.nacos.grpc;
 
-import io.rollcall.client.wire.Json;
 import io.rollcall.server.protocol.nacos.config.ConfigName;
 import io.rollcall.server.protocol.nacos.config.NoConfig;
 import io.rollcall.server.protocol.nacos.mapping.Fields;
@@ -33,21 +32,7 @@ record ConfigRequests(NoConfig noConfig) {
     /** The error code is 0 for a success. */
     record Answer(String type, int errorCode) {
         byte[] encode() {
-            boolean isSuccess = errorCode == 0;
-            byte[] body = Json.write(json -> {
-                json.writeStartObject();
-                json.writeNumberField("resultCode", isSuccess ? 200 : 500);
-                json.writeNumberField("errorCode", errorCode);
-                json.writeBooleanField("success", isSuccess);
-                if (isSuccess) {
-                    json.writeArrayFieldStart("changedConfigs");
-                    json.writeEndArray();
-                } else {
-                    json.writeStringField("message", NoConfig.WHY);
-                }
-                json.writeEndObject();
-            });
-            return new Payload(type, "", body).encode();
+            return errorCode == 0 ? Messages.noConfigChanged(type) : Messages.error(type, errorCode, NoConfig.WHY);
         }
     }
 

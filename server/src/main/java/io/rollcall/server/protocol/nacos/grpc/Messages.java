@@ -56,10 +56,17 @@ final class Messages {
      * login is a minute old, even if {@code tokenTtl} is shorter.
      */
     static byte[] error(NacosException refusal) {
+        return error("ErrorResponse", refusal.code().grpc, refusal.getMessage());
+    }
+
+    static byte[] error(String type, int errorCode, String why) {
         return message(
-                "ErrorResponse",
-                "\"resultCode\":500,\"success\":false,\"errorCode\":" + refusal.code().grpc + ",\"message\":"
-                        + quoted(refusal.getMessage()));
+                type,
+                "\"resultCode\":500,\"success\":false,\"errorCode\":" + errorCode + ",\"message\":" + quoted(why));
+    }
+
+    static byte[] noConfigChanged(String type) {
+        return message(type, SUCCESS + ",\"changedConfigs\":[]");
     }
 
     static byte[] services(ServiceListings.ServicePage page) {

@@ -9,6 +9,7 @@ import io.rollcall.server.platform.http.connections.ClientCertificates;
 import io.rollcall.server.platform.http.guard.ClientAddress;
 import io.rollcall.server.platform.http.route.ContextPath;
 import io.rollcall.server.protocol.nacos.mapping.Fields;
+import io.rollcall.server.protocol.nacos.mapping.NacosJson;
 import io.rollcall.server.protocol.nacos.naming.Logins;
 import io.rollcall.server.protocol.nacos.naming.NacosException;
 import jakarta.ws.rs.core.Response;
@@ -88,11 +89,7 @@ final class HttpRequests {
 
     /** @param fields writes the fields of an object */
     static Response json(Json.Writing fields) {
-        return json(Json.write(json -> {
-            json.writeStartObject();
-            fields.write(json);
-            json.writeEndObject();
-        }));
+        return json(NacosJson.object(fields));
     }
 
     static Response json(byte[] document) {

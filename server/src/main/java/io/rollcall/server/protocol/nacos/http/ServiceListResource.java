@@ -5,10 +5,12 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.api.http.JsonResponse;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
+import io.rollcall.server.platform.memory.MappedList;
 import io.rollcall.server.protocol.nacos.mapping.Fields;
 import io.rollcall.server.protocol.nacos.mapping.ServiceName;
 import io.rollcall.server.protocol.nacos.naming.NacosException;
@@ -57,11 +59,7 @@ public record ServiceListResource(NamingCalls calls, ServiceListings listings) {
         return listings.servicesOfGroup(
                 namespace(call), call.fields(), pageSize, page -> call.version().object(json -> {
                     json.writeNumberField("count", page.count());
-                    json.writeArrayFieldStart(field);
-                    for (ServiceName service : page.services()) {
-                        json.writeString(service.name());
-                    }
-                    json.writeEndArray();
+                    JsonResponse.writeStrings(json, field, new MappedList<>(page.services(), ServiceName::name));
                 }));
     }
 
@@ -124,10 +122,8 @@ public record ServiceListResource(NamingCalls calls, ServiceListings listings) {
 
     private void writeCatalog(JsonGenerator json, String field, Namespace namespace, ServiceListings.ServicePage page)
             throws IOException {
-        json.writeArrayFieldStart(field);
-        for (ServiceName service : page.services()) {
+        JsonResponse.writeObjects(json, field, page.services(), service -> {
             ServiceListings.Summary summary = listings.summary(new Service(namespace, service), Function.identity());
-            json.writeStartObject();
             json.writeStringField("name", service.name());
             json.writeStringField("groupName", service.group());
             json.writeNumberField("clusterCount", summary.clusters().size());
@@ -135,9 +131,7 @@ public record ServiceListResource(NamingCalls calls, ServiceListings listings) {
             json.writeNumberField("healthyInstanceCount", summary.healthy());
             // The protection threshold 0 is reached when no instance is healthy.
             json.writeStringField("triggerFlag", String.valueOf(summary.healthy() == 0));
-            json.writeEndObject();
-        }
-        json.writeEndArray();
+        });
     }
 
     /** Lists the namespaces that the client may read. Version 1 has a result here too, with the code 200. */

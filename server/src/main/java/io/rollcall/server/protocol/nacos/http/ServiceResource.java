@@ -3,6 +3,7 @@ package io.rollcall.server.protocol.nacos.http;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.rollcall.server.api.http.JsonResponse;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.route.RoutePolicy;
 import io.rollcall.server.platform.http.workers.WorkerPool;
@@ -142,14 +143,10 @@ public record ServiceResource(NamingCalls calls, Naming naming, ServiceListings 
 
     private static void writeClusters(JsonGenerator json, Service service, ServiceListings.Summary summary)
             throws IOException {
-        json.writeArrayFieldStart("clusters");
-        for (String cluster : summary.clusters()) {
-            json.writeStartObject();
+        JsonResponse.writeObjects(json, "clusters", summary.clusters(), cluster -> {
             json.writeStringField("serviceName", service.name().grouped());
             writeCluster(json, "name", cluster);
-            json.writeEndObject();
-        }
-        json.writeEndArray();
+        });
     }
 
     private static void writeClusterMap(JsonGenerator json, ServiceListings.Summary summary) throws IOException {

@@ -10,10 +10,10 @@ import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.SimpleChannelInboundHandler;
 import io.grpc.netty.shaded.io.netty.channel.socket.DatagramPacket;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioDatagramChannel;
-import io.rollcall.client.wire.Json;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.memory.NoRoomException;
 import io.rollcall.server.protocol.nacos.mapping.Fields;
+import io.rollcall.server.protocol.nacos.mapping.NacosJson;
 import io.rollcall.server.protocol.nacos.naming.Logins;
 import io.rollcall.server.protocol.nacos.naming.NacosException;
 import io.rollcall.server.protocol.nacos.naming.ServiceListing;
@@ -171,14 +171,12 @@ public final class UdpPush {
 
     private static byte[] datagram(long id, ServiceListing listing) {
         byte[] service = listing.document(CACHE_MILLIS);
-        byte[] plain = Json.write(json -> {
-            json.writeStartObject();
+        byte[] plain = NacosJson.object(json -> {
             json.writeStringField("type", "dom");
             json.writeFieldName("data");
             json.writeUTF8String(service, 0, service.length);
             // Despite its name, clients only repeat this number in their acknowledgement.
             json.writeNumberField("lastRefTime", id);
-            json.writeEndObject();
         });
         if (plain.length <= LARGEST_PLAIN) {
             return plain;

@@ -2,6 +2,7 @@ package io.rollcall.server.protocol.nacos.mapping;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.rollcall.client.model.InvalidInstanceException;
+import io.rollcall.client.wire.Json;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,15 @@ import java.util.stream.Stream;
 /** Reads and writes instances in the format of Nacos. */
 public final class NacosJson {
     private NacosJson() {}
+
+    /** Returns a document of one object, whose fields the caller writes. */
+    public static byte[] object(Json.Writing fields) {
+        return Json.write(json -> {
+            json.writeStartObject();
+            fields.write(json);
+            json.writeEndObject();
+        });
+    }
 
     /**
      * Reads an element of {@code hosts}, the instance of a request, a beat, or the parameters of an HTTP request.

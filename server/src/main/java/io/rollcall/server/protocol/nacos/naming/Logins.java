@@ -1,6 +1,5 @@
 package io.rollcall.server.protocol.nacos.naming;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.rollcall.server.platform.access.AccessControl;
@@ -12,12 +11,12 @@ import io.rollcall.server.platform.access.LoginTokens;
 import io.rollcall.server.platform.access.ProofLogins;
 import io.rollcall.server.platform.access.UnsecuredCallers;
 import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.CredentialsFile;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.protocol.nacos.naming.NacosException.Code;
 import io.rollcall.server.registry.Caller;
 import java.net.InetAddress;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -98,7 +97,7 @@ public final class Logins {
 
     /** Completes at once, unless a chosen password is checked for the first time. */
     public CompletableFuture<Admitted> byPassword(Origin origin, String name, String password) {
-        return byHeader(origin, "Basic " + Base64.getEncoder().encodeToString((name + ":" + password).getBytes(UTF_8)));
+        return byHeader(origin, CredentialsFile.basic(name + ":" + password));
     }
 
     /** Same as {@link #byPassword}, for the value of an Authorization header. */

@@ -1,7 +1,6 @@
 package io.rollcall.server.protocol.nacos.naming;
 
 import io.rollcall.client.model.InstanceStatus;
-import io.rollcall.client.wire.Json;
 import io.rollcall.client.wire.Sha256;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
@@ -51,11 +50,7 @@ final class RenderedHost {
         status = from.status();
         isDrained = from.isDrained();
         isEphemeral = mapped.ephemeral();
-        json = Json.write(out -> {
-            out.writeStartObject();
-            NacosJson.write(out, String.valueOf(NAME), mapped);
-            out.writeEndObject();
-        });
+        json = NacosJson.object(out -> NacosJson.write(out, String.valueOf(NAME), mapped));
         digest = ByteBuffer.wrap(Sha256.newDigest().digest(json)).getLong();
         firstName = find(0);
         secondName = find(firstName + 1);

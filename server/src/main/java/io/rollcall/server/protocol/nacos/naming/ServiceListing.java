@@ -3,10 +3,10 @@ package io.rollcall.server.protocol.nacos.naming;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import io.rollcall.client.wire.Json;
 import io.rollcall.server.platform.memory.Grant;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.NoRoomException;
+import io.rollcall.server.protocol.nacos.mapping.NacosJson;
 import io.rollcall.server.protocol.nacos.mapping.ServiceName;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -145,8 +145,7 @@ public final class ServiceListing {
     /** The document up to its first host. */
     private byte[] head() {
         ServiceName service = query.service().name();
-        byte[] withoutHosts = Json.write(json -> {
-            json.writeStartObject();
+        byte[] withoutHosts = NacosJson.object(json -> {
             json.writeStringField("name", query.groupInName() ? service.grouped() : service.name());
             json.writeStringField("groupName", service.group());
             json.writeStringField("clusters", query.clusters());
@@ -156,7 +155,6 @@ public final class ServiceListing {
             json.writeBooleanField("valid", true);
             json.writeArrayFieldStart("hosts");
             json.writeEndArray();
-            json.writeEndObject();
         });
         return Arrays.copyOf(withoutHosts, withoutHosts.length - "]}".length());
     }

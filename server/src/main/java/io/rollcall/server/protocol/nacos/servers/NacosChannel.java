@@ -18,6 +18,7 @@ import io.rollcall.server.feature.ServerReader;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.nacos.grpc.Payload;
 import io.rollcall.server.protocol.nacos.mapping.Fields;
+import io.rollcall.server.protocol.nacos.mapping.NacosJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.SocketAddress;
@@ -172,12 +173,7 @@ public final class NacosChannel implements AutoCloseable {
     }
 
     private static byte[] message(String type, String token, Json.Writing fields) {
-        byte[] body = Json.write(json -> {
-            json.writeStartObject();
-            fields.write(json);
-            json.writeEndObject();
-        });
-        return new Payload(type, token, APP, body).encode();
+        return new Payload(type, token, APP, NacosJson.object(fields)).encode();
     }
 
     @Override
