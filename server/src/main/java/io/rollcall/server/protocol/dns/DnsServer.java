@@ -55,22 +55,7 @@ public final class DnsServer implements Feature.Part {
         this.waiting = new WaitingQueries(node.budget(), metrics);
         Domain domain = new Domain(config.get(DnsFeature.DOMAIN), config.get(DnsFeature.TTL));
         node.core().watches().pollers().expectCaching(domain.ttl());
-        this.zone = new ServiceZone(
-                domain,
-                new HostAddresses(
-                        config.get(DnsFeature.RESOLVE_HOSTS),
-                        new ListedHosts(node.reader(), DnsFeature.onlyNamespaces(config)),
-                        domain,
-                        node.environment(),
-                        loop,
-                        node.budget(),
-                        metrics),
-                this::addressFor,
-                DnsFeature.shownNamespaces(config),
-                node.reader(),
-                node.core().watches(),
-                node::mayBeRead,
-                node.grace().protect("dns", "dns"));
+        this.zone = new ServiceZone(node, domain, new HostAddresses(node, domain, loop, metrics), this::addressFor);
     }
 
     /** The return type keeps the JVM from loading this class when it verifies {@link DnsFeature}. */
@@ -128,14 +113,7 @@ public final class DnsServer implements Feature.Part {
     }
 
     private void listen(DnsPort bound) throws IOException {
-        TcpListener tcp = new TcpListener(
-                bound.openTcp(),
-                responder(Transport.TCP),
-                waiting,
-                node.budget(),
-                metrics,
-                node.environment()::nanos,
-                config.get(DnsFeature.CONNECTIONS));
+        TcpListener tcp = new TcpListener(node, bound.openTcp(), responder(Transport.TCP), waiting, metrics);
         UdpListener udp =
                 new UdpListener(bound.openUdp(), responder(Transport.UDP), waiting, loop, responder(Transport.UDP));
         Executor threads = node.environment().threads("dns", 2);

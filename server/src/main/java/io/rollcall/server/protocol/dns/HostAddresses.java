@@ -1,7 +1,7 @@
 package io.rollcall.server.protocol.dns;
 
 import io.rollcall.client.loop.Loop;
-import io.rollcall.server.platform.Environment;
+import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.discovery.Dns;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
@@ -97,24 +97,18 @@ final class HostAddresses {
         }
     }
 
-    /** @param isOn false to know no name */
-    HostAddresses(
-            boolean isOn,
-            ListedHosts listedHosts,
-            Domain domain,
-            Environment environment,
-            Loop loop,
-            HeapBudget budget,
-            DnsMetrics metrics) {
-        this.listedHosts = listedHosts;
+    HostAddresses(NodeContext node, Domain domain, Loop loop, DnsMetrics metrics) {
+        this.listedHosts = new ListedHosts(node.reader(), DnsFeature.onlyNamespaces(node.config()));
         this.domain = domain;
-        this.resolver = environment.dns();
+        this.resolver = node.environment().dns();
         this.loop = loop;
-        this.budget = budget;
+        this.budget = node.budget();
         this.metrics = metrics;
-        this.capacity = isOn ? budget.limitBytes() / 100 * BUDGET_PERCENT / NAME_BYTES : 0;
-        this.lookups = environment.threads("dns-lookup", THREADS);
-        this.retries = environment.threads("dns-retry", RETRY_THREADS);
+        this.capacity = node.config().get(DnsFeature.RESOLVE_HOSTS)
+                ? budget.limitBytes() / 100 * BUDGET_PERCENT / NAME_BYTES
+                : 0;
+        this.lookups = node.environment().threads("dns-lookup", THREADS);
+        this.retries = node.environment().threads("dns-retry", RETRY_THREADS);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.rollcall.server.protocol.dns;
 
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.network.IpLiteral;
 import io.rollcall.server.protocol.dns.Offers.NamedHost;
 import io.rollcall.server.protocol.dns.QueryName.Form;
@@ -14,7 +15,6 @@ import io.rollcall.server.registry.routing.Services;
 import io.rollcall.server.registry.view.ListVersion;
 import io.rollcall.server.registry.watch.CallerTable;
 import io.rollcall.server.registry.watch.Pollers;
-import io.rollcall.server.registry.watch.WatchHub;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.HexFormat;
@@ -43,25 +43,17 @@ final class ServiceZone {
     private final RestartGrace grace;
     private final DerivedCache<String, ServiceRecords> services;
 
-    ServiceZone(
-            Domain domain,
-            HostAddresses hosts,
-            UnaryOperator<InetAddress> ownAddress,
-            Predicate<Namespace> isShown,
-            RegistryReader reader,
-            WatchHub watches,
-            BooleanSupplier isSynchronized,
-            RestartGrace grace) {
+    ServiceZone(NodeContext node, Domain domain, HostAddresses hosts, UnaryOperator<InetAddress> ownAddress) {
         this.domain = domain;
         this.hosts = hosts;
         this.ownAddress = ownAddress;
-        this.isShown = isShown;
-        this.reader = reader;
+        this.isShown = DnsFeature.shownNamespaces(node.config());
+        this.reader = node.reader();
         this.byName = new Services(reader);
-        this.pollers = watches.pollers();
-        this.callers = watches.callers();
-        this.isSynchronized = isSynchronized;
-        this.grace = grace;
+        this.pollers = node.core().watches().pollers();
+        this.callers = node.core().watches().callers();
+        this.isSynchronized = node::mayBeRead;
+        this.grace = node.grace().protect("dns", "dns");
         this.services = reader.newCache((key, records) -> key.length() + records.bytes());
     }
 

@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.dns;
 
+import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.memory.HeapBudget;
 import io.rollcall.server.platform.memory.Share;
 import java.io.IOException;
@@ -60,23 +61,21 @@ final class TcpListener implements Runnable {
     private volatile boolean stopped;
 
     TcpListener(
+            NodeContext node,
             ServerSocketChannel server,
             Responder responder,
             WaitingQueries waiting,
-            HeapBudget budget,
-            DnsMetrics metrics,
-            LongSupplier nanos,
-            int maxConnections)
+            DnsMetrics metrics)
             throws IOException {
         this.server = server;
         this.selector = Selector.open();
         this.accepting = server.configureBlocking(false).register(selector, SelectionKey.OP_ACCEPT);
         this.responder = responder;
         this.waiting = waiting;
-        this.budget = budget;
+        this.budget = node.budget();
         this.metrics = metrics;
-        this.nanos = nanos;
-        this.maxConnections = maxConnections;
+        this.nanos = node.environment()::nanos;
+        this.maxConnections = node.config().get(DnsFeature.CONNECTIONS);
     }
 
     @Override

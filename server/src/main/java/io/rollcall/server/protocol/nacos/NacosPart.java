@@ -74,7 +74,6 @@ public final class NacosPart implements Feature.Part {
     private final GrpcRequests requests;
     private final NoConfig noConfig;
     private final GrpcPort grpc;
-    private final Duration moveTime;
     private final UdpPush udp;
     private final List<Object> resources;
     private @Nullable EventLoopGroup threads;
@@ -101,28 +100,10 @@ public final class NacosPart implements Feature.Part {
         hub = new PushHub(config, listings, memory, node.core().watches(), node::mayBeRead, pushLoop);
 
         leases = new ConnectionLeases(naming, memory, node::peers, leaseLoop);
-        sessions = new GrpcSessions(
-                config,
-                leases,
-                hub,
-                logins,
-                node.http().connections(),
-                memory,
-                environment.httpTuning().stalledClient());
+        sessions = new GrpcSessions(node, leases, hub, logins, memory);
         noConfig = new NoConfig(config.get(NacosFeature.REFUSE_CONFIG_READS), environment::nanos);
-        requests = new GrpcRequests(
-                config,
-                node.http().abandoned(),
-                naming,
-                listings,
-                logins,
-                sessions,
-                noConfig,
-                node.core().watches().callers(),
-                node::mayBeRead);
-        grpc = new GrpcPort(
-                config, sessions, requests, node.budget(), node.http().connections());
-        moveTime = environment.realLimit(GrpcPort.MOVE_TIME);
+        requests = new GrpcRequests(node, naming, listings, logins, sessions, noConfig);
+        grpc = new GrpcPort(node, sessions, requests);
         udp = new UdpPush(hub, logins);
         NamingCalls calls = new NamingCalls(logins, naming);
         resources = List.of(
@@ -159,8 +140,9 @@ public final class NacosPart implements Feature.Part {
         pushLoop.every(Duration.ofSeconds(1), hub::tick);
         pushLoop.every(Duration.ofSeconds(1), hub.absent().start(node.peers().questions()));
         leaseLoop.every(GrpcSessions.TICK, sessions::tick);
-        leaseLoop.every(
-                ClientMoves.TICK, ClientMoves.start(sessions, node::mayBeRead, node.standing(), node.peers())::tick);
+        ClientMoves moves = new ClientMoves(node, sessions);
+        moves.start();
+        leaseLoop.every(ClientMoves.TICK, moves::tick);
         pushLoop.every(GrpcSessions.TICK, udp::expire);
         log.info("Nacos clients can use port {}, and gRPC at port {}", port(), port() + NacosFeature.GRPC_OFFSET);
     }
@@ -230,7 +212,7 @@ public final class NacosPart implements Feature.Part {
     /** Clients move while this node still replicates and pushes. */
     @Override
     public void stopping() {
-        grpc.close(moveTime);
+        grpc.close();
     }
 
     @Override

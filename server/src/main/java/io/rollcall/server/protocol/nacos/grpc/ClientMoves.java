@@ -3,11 +3,10 @@ package io.rollcall.server.protocol.nacos.grpc;
 import io.rollcall.client.model.internal.Standing;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.record.NodeId;
-import io.rollcall.server.cluster.OwnStanding;
 import io.rollcall.server.cluster.PeerAnswers;
 import io.rollcall.server.cluster.PeerQuestion;
-import io.rollcall.server.cluster.Peers;
 import io.rollcall.server.cluster.TextCodec;
+import io.rollcall.server.feature.NodeContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +14,6 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,9 +45,7 @@ public final class ClientMoves {
 
     private final Queue<Asked> asked = new ConcurrentLinkedQueue<>();
     private final GrpcSessions sessions;
-    private final BooleanSupplier mayBeRead;
-    private final OwnStanding standing;
-    private final Peers peers;
+    private final NodeContext node;
     private final ConnectionBalance balance = new ConnectionBalance();
 
     /** Counts the calls of {@link #tick}. */
@@ -61,42 +57,39 @@ public final class ClientMoves {
      */
     private final AtomicBoolean hasAsked = new AtomicBoolean();
 
-    private ClientMoves(GrpcSessions sessions, BooleanSupplier mayBeRead, OwnStanding standing, Peers peers) {
+    public ClientMoves(NodeContext node, GrpcSessions sessions) {
+        this.node = node;
         this.sessions = sessions;
-        this.mayBeRead = mayBeRead;
-        this.standing = standing;
-        this.peers = peers;
     }
 
     /** Begins to tell the peers the number of connections. */
-    public static ClientMoves start(
-            GrpcSessions sessions, BooleanSupplier mayBeRead, OwnStanding standing, Peers peers) {
-        peers.questions()
+    public void start() {
+        node.peers()
+                .questions()
                 .answer(
                         QUESTION,
-                        none -> mayBeRead.getAsBoolean() && standing.offered() == Standing.CURRENT
+                        none -> node.mayBeRead() && node.standing().offered() == Standing.CURRENT
                                 ? Optional.of(sessions.count())
                                 : Optional.empty());
-        return new ClientMoves(sessions, mayBeRead, standing, peers);
     }
 
     public void tick() {
         long now = ticks.incrementAndGet();
         closeOverdue(now);
-        if (standing.offered() == Standing.CURRENT) {
+        if (node.standing().offered() == Standing.CURRENT) {
             hasAsked.set(false);
         }
-        if (!mayBeRead.getAsBoolean()) {
+        if (!node.mayBeRead()) {
             List<GrpcSession> staying = sessions.staying();
             if (!staying.isEmpty()) {
                 log.warn("this node refuses lists, and asks its Nacos clients to move; /health/ready says why");
             }
             staying.forEach(this::ask);
-        } else if (standing.announced() != Standing.CURRENT) {
+        } else if (node.standing().announced() != Standing.CURRENT) {
             leaveForBetterNode();
         } else if (now % ConnectionBalance.ROUND.toSeconds() == 0
                 && balance.beginRound(newestStart(), sessions.count())) {
-            peers.questions().ask(QUESTION, PeerQuestion.None.NONE, Runnable::run, this::shed);
+            node.peers().questions().ask(QUESTION, PeerQuestion.None.NONE, Runnable::run, this::shed);
         }
     }
 
@@ -112,18 +105,18 @@ public final class ClientMoves {
             GrpcSession session = asked.remove().session;
             // A node that refuses lists also refuses new connections.
             // A client that knows only this node could then not register its instances again.
-            if (!session.isClosed() && (mayBeRead.getAsBoolean() || session.instances.isEmpty())) {
+            if (!session.isClosed() && (node.mayBeRead() || session.instances.isEmpty())) {
                 session.forceMove();
             }
         }
     }
 
     private void leaveForBetterNode() {
-        if (standing.announced() == Standing.CUT_OFF) {
+        if (node.standing().announced() == Standing.CUT_OFF) {
             askAllOnce();
         } else if (!hasAsked.get() && sessions.count() > 0) {
             // Move the clients only if a peer is up to date, because all nodes may be behind at once.
-            peers.questions().ask(QUESTION, PeerQuestion.None.NONE, Runnable::run, current -> {
+            node.peers().questions().ask(QUESTION, PeerQuestion.None.NONE, Runnable::run, current -> {
                 if (!current.byNode().isEmpty()) {
                     askAllOnce();
                 }
@@ -140,7 +133,7 @@ public final class ClientMoves {
     }
 
     private long newestStart() {
-        ClusterView view = peers.view();
+        ClusterView view = node.peers().view();
         Stream<NodeId> others = view.peers().stream().flatMap(peer -> peer.node().stream());
         return others.mapToLong(NodeId::incarnation).reduce(view.self().incarnation(), Math::max);
     }

@@ -19,11 +19,10 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.ServerChannel;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.http.connections.ClientCertificates;
 import io.rollcall.server.platform.http.connections.Connections;
-import io.rollcall.server.platform.memory.HeapBudget;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -48,26 +47,22 @@ public final class GrpcPort {
     private static final int ENVELOPE_BYTES = 65_536;
 
     /** Longest wait for clients to move. With a single node, they have nowhere to go. */
-    public static final Duration MOVE_TIME = Duration.ofSeconds(2);
+    private static final Duration MOVE_TIME = Duration.ofSeconds(2);
 
-    private final Config config;
+    private final NodeContext node;
     private final GrpcSessions sessions;
     private final GrpcRequests requests;
-    private final HeapBudget budget;
-    private final Connections connections;
     private @Nullable Server server;
 
-    public GrpcPort(
-            Config config, GrpcSessions sessions, GrpcRequests requests, HeapBudget budget, Connections connections) {
-        this.config = config;
+    public GrpcPort(NodeContext node, GrpcSessions sessions, GrpcRequests requests) {
+        this.node = node;
         this.sessions = sessions;
         this.requests = requests;
-        this.budget = budget;
-        this.connections = connections;
     }
 
     public void start(InetSocketAddress address, EventLoopGroup threads) throws IOException {
-        int largestKib = Math.max(config.get(Keys.LIMIT_BATCH), config.get(Keys.LIMIT_DOCUMENT));
+        int largestKib =
+                Math.max(node.config().get(Keys.LIMIT_BATCH), node.config().get(Keys.LIMIT_DOCUMENT));
         int largestMessage = largestKib * 1_024 + ENVELOPE_BYTES;
         server = NettyServerBuilder.forAddress(address)
                 .bossEventLoopGroup(threads)
@@ -91,7 +86,8 @@ public final class GrpcPort {
                         return new CallMemory();
                     }
                 })
-                .addService(service(Payload.REQUEST, (call, session) -> new UnaryCall(call, session, requests, budget)))
+                .addService(service(
+                        Payload.REQUEST, (call, session) -> new UnaryCall(call, session, requests, node.budget())))
                 .addService(service(Payload.STREAM, (call, session) -> new StreamCall(call, session, sessions)))
                 .build()
                 .start();
@@ -123,6 +119,7 @@ public final class GrpcPort {
             @Override
             public void channelRead(ChannelHandlerContext context, Object accepted) {
                 Channel socket = (Channel) accepted;
+                Connections connections = node.http().connections();
                 if (connections.hasTls()) {
                     socket.pipeline()
                             .addLast(new TlsDetector(
@@ -185,13 +182,14 @@ public final class GrpcPort {
         }
     }
 
-    /** Asks the clients to move, waits at most {@code moveTime} for them, and closes the port. Cancels no instance. */
-    public void close(Duration moveTime) {
+    /** Asks the clients to move, waits at most {@link #MOVE_TIME} for them, and closes the port. Cancels no instance. */
+    public void close() {
         if (server == null) {
             return;
         }
-        long wait =
-                Math.min(moveTime.toMillis(), config.get(Keys.SHUTDOWN_GRACE).toMillis());
+        Duration moveTime = node.environment().realLimit(MOVE_TIME);
+        long wait = Math.min(
+                moveTime.toMillis(), node.config().get(Keys.SHUTDOWN_GRACE).toMillis());
         try {
             sessions.askToMove().get(wait, TimeUnit.MILLISECONDS);
         } catch (InterruptedException interrupted) {

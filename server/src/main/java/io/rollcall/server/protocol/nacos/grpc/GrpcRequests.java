@@ -3,7 +3,7 @@ package io.rollcall.server.protocol.nacos.grpc;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.rollcall.client.wire.Excerpt;
-import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.http.AbandonedWrites;
@@ -41,15 +41,12 @@ public final class GrpcRequests {
     /** The requests whose answer is a list. */
     private static final Set<String> READS = Set.of(SUBSCRIBE, "ServiceQueryRequest", "ServiceListRequest");
 
-    private final Config config;
-    private final AbandonedWrites abandoned;
+    private final NodeContext node;
     private final Naming naming;
     private final ServiceListings listings;
     private final Logins logins;
     private final GrpcSessions sessions;
     private final ConfigRequests configRequests;
-    private final CallerTable callers;
-    private final BooleanSupplier mayBeRead;
 
     /** Persistent changes that may wait for the log. */
     private final Semaphore waiting;
@@ -80,25 +77,19 @@ public final class GrpcRequests {
     public record Result(String type, int errorCode) {}
 
     public GrpcRequests(
-            Config config,
-            AbandonedWrites abandoned,
+            NodeContext node,
             Naming naming,
             ServiceListings listings,
             Logins logins,
             GrpcSessions sessions,
-            NoConfig noConfig,
-            CallerTable callers,
-            BooleanSupplier mayBeRead) {
-        this.config = config;
-        this.abandoned = abandoned;
+            NoConfig noConfig) {
+        this.node = node;
         this.naming = naming;
         this.listings = listings;
         this.logins = logins;
         this.sessions = sessions;
-        this.callers = callers;
         configRequests = new ConfigRequests(noConfig);
-        this.mayBeRead = mayBeRead;
-        waiting = new Semaphore(config.get(Keys.LIMIT_QUEUE));
+        waiting = new Semaphore(node.config().get(Keys.LIMIT_QUEUE));
     }
 
     /** The result is never a failure: a refusal is a message too. */
@@ -136,12 +127,12 @@ public final class GrpcRequests {
     private CompletableFuture<byte[]> dispatch(
             GrpcSession session, Payload payload, @Nullable Handler handler, BooleanSupplier isCancelled) {
         if (payload.type().equals("ServerCheckRequest")) {
-            return mayBeRead.getAsBoolean()
+            return node.mayBeRead()
                     ? completedFuture(Messages.serverCheck(session.id()))
                     : sessions.beforeRefusal(session).thenCompose(passed -> CompletableFuture.failedFuture(notReady()));
         }
         boolean isRead = READS.contains(payload.type());
-        if (isRead && !mayBeRead.getAsBoolean()) {
+        if (isRead && !node.mayBeRead()) {
             throw notReady();
         }
         if (!session.isSetUp()) {
@@ -157,15 +148,16 @@ public final class GrpcRequests {
                             + "'; for configuration, keep a Nacos server");
         }
         Key<Integer> limit = payload.type().equals(BATCH) ? Keys.LIMIT_BATCH : Keys.LIMIT_DOCUMENT;
-        if (payload.body().length > config.get(limit) * 1_024) {
+        if (payload.body().length > node.config().get(limit) * 1_024) {
             throw new NacosException(
                     Code.INVALID,
                     "the request has " + payload.body().length + " bytes; " + limit.name() + " allows "
-                            + config.get(limit) + " KiB");
+                            + node.config().get(limit) + " KiB");
         }
         Logins.Origin origin = session.origin();
         session.needsNewCertificate = payload.token().isEmpty() && logins.needsNewCertificate(origin);
         CompletableFuture<Logins.Admitted> login = logins.byToken(origin, payload.token());
+        AbandonedWrites abandoned = node.http().abandoned();
         boolean mayBeLate = !isRead && abandoned.pauses().isRecovering();
         CompletableFuture<Logins.Admitted> ready =
                 turnOf(session, payload, mayBeLate).thenCompose(passed -> login);
@@ -274,6 +266,7 @@ public final class GrpcRequests {
                 .by(session.kind);
         naming.requireRightToRead(sender.caller, query.service().namespace());
         listings.requireKnown(query.service());
+        CallerTable callers = node.core().watches().callers();
         callers.read(query.interest(session.address(), sender.caller.identity()).by(ServiceQuery.claim(sender.app)));
         return completedFuture(Messages.queried(session.subscriber.query(query)));
     }

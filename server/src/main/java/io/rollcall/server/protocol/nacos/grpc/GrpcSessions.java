@@ -2,7 +2,7 @@ package io.rollcall.server.protocol.nacos.grpc;
 
 import io.grpc.ServerCall;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
-import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.http.connections.ClientCertificates;
 import io.rollcall.server.platform.http.connections.Connections;
@@ -66,7 +66,10 @@ public final class GrpcSessions {
     private final ClientMemory memory;
     private final int sessionBytes;
     private final long bodyTicks;
+
+    /** The real time for which a client may take none of its answers and pushes. */
     private final Duration stallLimit;
+
     private final Map<GrpcSession.Ends, GrpcSession> open = new ConcurrentHashMap<>();
 
     /** The oldest first. Guarded by itself. */
@@ -79,23 +82,15 @@ public final class GrpcSessions {
     private final CompletableFuture<Void> allMoved = new CompletableFuture<>();
     private volatile boolean isStopping;
 
-    /** @param stallLimit the real time for which a client may take none of its answers and pushes */
-    public GrpcSessions(
-            Config config,
-            ConnectionLeases leases,
-            PushHub hub,
-            Logins logins,
-            Connections limits,
-            ClientMemory memory,
-            Duration stallLimit) {
-        this.stallLimit = stallLimit;
+    public GrpcSessions(NodeContext node, ConnectionLeases leases, PushHub hub, Logins logins, ClientMemory memory) {
         this.leases = leases;
         this.hub = hub;
         this.logins = logins;
-        this.limits = limits;
         this.memory = memory;
+        limits = node.http().connections();
+        stallLimit = node.environment().httpTuning().stalledClient();
         sessionBytes = PLAIN_BYTES + (limits.hasTls() ? TLS_BYTES : 0);
-        bodyTicks = config.get(Keys.LIMIT_BODY_TIME).dividedBy(TICK) + 1;
+        bodyTicks = node.config().get(Keys.LIMIT_BODY_TIME).dividedBy(TICK) + 1;
     }
 
     /** Null if the connection must be closed. */
