@@ -18,15 +18,9 @@ import org.yaml.snakeyaml.reader.UnicodeReader;
  * A text file that people edit. It is UTF-8, or UTF-16 if it starts with that byte order mark. Byte order marks are
  * removed at the start of every line, because joined files contain them in the middle.
  */
-public final class TextFile {
-    private static final char MARK = '\uFEFF';
-    private static final Pattern MARKS = Pattern.compile("^" + MARK + "+", Pattern.MULTILINE);
+public record TextFile(String text) {
 
-    private final String decoded;
-
-    private TextFile(String decoded) {
-        this.decoded = decoded;
-    }
+    private static final Pattern MARKS = Pattern.compile("^\uFEFF+", Pattern.MULTILINE);
 
     /** Reads a file or a pipe of at most {@code mostBytes}. If that fails, {@link #reason} explains why. */
     public static TextFile read(Path file, int mostBytes) throws IOException {
@@ -46,17 +40,12 @@ public final class TextFile {
         } catch (CharacterCodingException broken) {
             throw new IOException("the file is not text in UTF-8; save it as UTF-8", broken);
         }
-        return new TextFile(text.toString());
-    }
-
-    /** Returns the text without byte order marks. */
-    public String text() {
-        return MARKS.matcher(decoded).replaceAll("");
+        return new TextFile(MARKS.matcher(text.toString()).replaceAll(""));
     }
 
     /** Returns the lines of {@link #text}; LF, CR and CRLF end a line. */
     public List<String> lines() {
-        return text().lines().toList();
+        return text.lines().toList();
     }
 
     /** Explains why a file could not be read, to end a sentence that names the file. */

@@ -18,14 +18,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Decides on a JWT with the keys that the node has now. */
-final class TokenRules {
+record TokenRules(InstantSource wall) {
     /** The clocks of node and issuer may differ by this time. */
     static final Duration LEEWAY = Duration.ofSeconds(60);
 
     private static final int SHOWN_CHARS = 200;
     private static final Pattern TYPES = Pattern.compile("(?i)(application/)?((at\\+)?jwt|jose)");
-
-    private final InstantSource wall;
 
     /**
      * The result for a token with the current keys.
@@ -33,10 +31,6 @@ final class TokenRules {
      * @param lacksKey the issuers whose newer keys could change the result
      */
     record Decision(TokenResult result, List<IssuerKeys> lacksKey) {}
-
-    TokenRules(InstantSource wall) {
-        this.wall = wall;
-    }
 
     /** A token belongs to the first issuer whose URL, audience and key fit. */
     Decision decide(String text, List<IssuerKeys> issuers) {

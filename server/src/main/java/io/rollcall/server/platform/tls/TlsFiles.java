@@ -17,25 +17,18 @@ import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
-/** The certificates with which a node serves clients, and those that it accepts from other nodes and from clients. */
-public final class TlsFiles {
-    private final Optional<IdentityFiles> identity;
-    private final Optional<TrustedFile> trusted;
-    private final Optional<TrustedFile> clientAuthorities;
-    private final Config config;
-    private final NativeCrypto crypto;
-
-    private TlsFiles(
-            Optional<IdentityFiles> identity,
-            Optional<TrustedFile> trusted,
-            Optional<TrustedFile> clientAuthorities,
-            Config config) {
-        this.clientAuthorities = clientAuthorities;
-        this.identity = identity;
-        this.trusted = trusted;
-        this.config = config;
-        this.crypto = new NativeCrypto(config);
-    }
+/**
+ * The certificates with which a node serves clients, and those that it accepts from other nodes and from clients.
+ *
+ * @param identity the certificate of this node; empty if it serves plain HTTP
+ * @param clientAuthorities the CAs of client certificates; empty if this node asks for none
+ */
+public record TlsFiles(
+        Optional<IdentityFiles> identity,
+        Optional<TrustedFile> trusted,
+        Optional<TrustedFile> clientAuthorities,
+        Config config,
+        NativeCrypto crypto) {
 
     /**
      * Reads the files, which must be usable now.
@@ -61,7 +54,8 @@ public final class TlsFiles {
                             : Optional.empty(),
                     trusted(config, Keys.TLS_TRUSTED_FILE),
                     trusted(config, Keys.TLS_CLIENT_TRUSTED_FILE),
-                    config);
+                    config,
+                    new NativeCrypto(config));
         } catch (UnusableFileException unusable) {
             boolean isKey = key.filter(unusable.file()::equals).isPresent();
             Key<?> named = isKey ? Keys.TLS_KEY_FILE : Keys.TLS_CERTIFICATES_FILE;
@@ -86,11 +80,6 @@ public final class TlsFiles {
         trusted.ifPresent(file -> file.watch(loop, loop::execute));
     }
 
-    /** The certificate of this node; empty if it serves plain HTTP. */
-    public Optional<IdentityFiles> identity() {
-        return identity;
-    }
-
     /** Creates the source of engines for a port that offers these protocols by ALPN. Needs an {@link #identity}. */
     public ServerEngines serverEngines(String... applicationProtocols) {
         return new ServerEngines(identity.orElseThrow(), clientAuthorities, crypto, List.of(applicationProtocols));
@@ -112,11 +101,6 @@ public final class TlsFiles {
     /** The CAs that this node accepts from other nodes now; empty if it trusts those of Java. */
     public CertificatesInUse authorities() {
         return trusted.map(TrustedFile::inUse).orElse(CertificatesInUse.NONE);
-    }
-
-    /** The CAs of client certificates; empty if this node asks for none. */
-    public Optional<TrustedFile> clientAuthorities() {
-        return clientAuthorities;
     }
 
     /** The context for connections to other nodes; empty to trust the authorities of Java. */

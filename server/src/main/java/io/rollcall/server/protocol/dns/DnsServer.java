@@ -148,7 +148,8 @@ public final class DnsServer implements Feature.Part {
     Responder responder(Transport transport) {
         SplittableRandom random =
                 new SplittableRandom(node.environment().random().nextLong());
-        return new Responder(transport, zone, config.get(DnsFeature.ALLOW), metrics, random);
+        return new Responder(
+                transport, zone, config.get(DnsFeature.ALLOW), metrics, new ResponseWriter(transport, random));
     }
 
     /** The port for UDP and TCP; 0 before the start. */

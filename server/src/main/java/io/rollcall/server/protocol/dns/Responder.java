@@ -7,7 +7,6 @@ import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,7 +18,7 @@ import org.xbill.DNS.Record;
 import org.xbill.DNS.Type;
 
 /** Turns the bytes of a query into those of its response. It does no I/O, and belongs to one thread. */
-final class Responder {
+record Responder(Transport transport, ServiceZone zone, Networks allowed, DnsMetrics metrics, ResponseWriter writer) {
 
     private static final Logger log = LoggerFactory.getLogger(Responder.class);
 
@@ -31,20 +30,6 @@ final class Responder {
     interface Postponement {
         /** Returns false if the query needs its response now. */
         boolean until(List<CompletableFuture<?>> lookups);
-    }
-
-    private final Transport transport;
-    private final ServiceZone zone;
-    private final Networks allowed;
-    private final DnsMetrics metrics;
-    private final ResponseWriter writer;
-
-    Responder(Transport transport, ServiceZone zone, Networks allowed, DnsMetrics metrics, RandomGenerator random) {
-        this.transport = transport;
-        this.zone = zone;
-        this.allowed = allowed;
-        this.metrics = metrics;
-        this.writer = new ResponseWriter(transport, random);
     }
 
     boolean isAllowed(InetAddress client) {

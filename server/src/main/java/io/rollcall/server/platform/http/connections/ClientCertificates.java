@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * Turns the certificate of a TLS session into a proof. No other class may read a client's chain, because the handshake
  * accepts any chain. Each connection is checked, also one that resumes a session. Thread-safe.
  */
-public final class ClientCertificates {
+public record ClientCertificates(TrustedFile authorities) {
     /** These headers mark a request from a proxy. The proxy's certificate must not authenticate its clients. */
     public static final List<String> PROXY_HEADERS = List.of("forwarded", "x-forwarded-for");
 
@@ -55,14 +55,8 @@ public final class ClientCertificates {
     private static final int USUAL_ENCODED_BYTES = 2_048;
     private static final int LONGEST_NAME = 60;
 
-    private final TrustedFile authorities;
-
     /** The certificate that a client has presented, which may be invalid, and the heap size of its chain. */
     public record Shown(ProofLogins.Held proof, int chainBytes) {}
-
-    ClientCertificates(TrustedFile authorities) {
-        this.authorities = authorities;
-    }
 
     /** Returns the client certificate of a request; null if there is none, or if the request came through a proxy. */
     public static ProofLogins.@Nullable Held of(HttpRequestPacket request) {

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * An update is stored as a status override and as operator's values. It neither brings back a removed instance nor
  * overwrites a newer registration. Thread-safe.
  */
-public final class InstanceUpdates {
+public record InstanceUpdates(Naming naming) {
     private static final int ATTEMPTS = 3;
 
     /** The heap of an instance in a batch, and of each character of its id, with all copies up to the answer. */
@@ -50,14 +50,8 @@ public final class InstanceUpdates {
 
     private static final int BATCH_CHARACTER_BYTES = 12;
 
-    private final Naming naming;
-
     /** An instance that a batch has changed. */
     public record Updated(String ip, int port, String cluster, boolean ephemeral) {}
-
-    public InstanceUpdates(Naming naming) {
-        this.naming = naming;
-    }
 
     /** Changes the instance with the address and the cluster of {@code named}. */
     public CompletableFuture<Void> update(Service service, NacosInstance named, NacosUpdate update, Caller caller) {

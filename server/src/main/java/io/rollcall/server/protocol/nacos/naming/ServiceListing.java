@@ -17,36 +17,22 @@ import java.util.function.IntFunction;
 /**
  * The answer to a {@link ServiceQuery}. It refers to the rendered hosts of its service, so its length and digest are known
  * before anything is copied. Immutable. Callers keep it only until they have its document.
+ *
+ * @param refTime milliseconds since the epoch. A client tells its listeners nothing of a listing that is older than its
+ *     last one
  */
-public final class ServiceListing {
+public record ServiceListing(ServiceQuery query, Content content, long refTime, HeapBudget budget) {
     private static final long ODD_MULTIPLIER = 0x9E37_79B9_7F4A_7C15L;
 
     /** The most that the fields beside the hosts take, without the texts of the query. */
     private static final int FRAME_BYTES = 200;
 
-    private final ServiceQuery query;
-    private final Content content;
-    private final long refTime;
-    private final HeapBudget budget;
-
     /** @param uncachedBytes the heap of the service's hosts if no cache counts it */
     record Content(Collection<RenderedHost> hosts, long uncachedBytes) {}
-
-    ServiceListing(ServiceQuery query, Content content, long refTime, HeapBudget budget) {
-        this.query = query;
-        this.content = content;
-        this.refTime = refTime;
-        this.budget = budget;
-    }
 
     /** The same content with another {@link #refTime}. */
     public ServiceListing at(long millis) {
         return new ServiceListing(query, content, millis, budget);
-    }
-
-    /** Milliseconds since the epoch. A client tells its listeners nothing of a listing that is older than its last one. */
-    public long refTime() {
-        return refTime;
     }
 
     /** Equal for equal answers to one query, whatever their time. */
