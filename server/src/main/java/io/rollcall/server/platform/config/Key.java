@@ -66,10 +66,6 @@ public record Key<T>(
         boolean hasNamedParts() {
             return this == SEMICOLONS || this == ENTRIES;
         }
-
-        boolean isText() {
-            return !isList() && this != SCALAR;
-        }
     }
 
     public Key(String name, String fallback, String allowed, String meaning, Function<String, T> reading) {

@@ -12,10 +12,6 @@ public final class MetricPage {
 
     private Predicate<Namespace> mayRead = namespace -> true;
 
-    public static MetricPage of(List<MetricGroup> groups) {
-        return of(groups, namespace -> true);
-    }
-
     /** The page for a client that may read only some namespaces. */
     public static MetricPage of(List<MetricGroup> groups, Predicate<Namespace> mayRead) {
         MetricPage page = new MetricPage();

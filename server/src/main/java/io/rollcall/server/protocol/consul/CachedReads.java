@@ -2,17 +2,12 @@ package io.rollcall.server.protocol.consul;
 
 import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.platform.http.route.FastPath;
-import java.util.List;
 import org.glassfish.grizzly.http.HttpRequestPacket;
 import org.jspecify.annotations.Nullable;
 
 /** The fast paths of the catalog, for the routes that clients poll. */
 final class CachedReads {
     private CachedReads() {}
-
-    static List<FastPath> of(CatalogResource resource) {
-        return List.of(new Names(resource), new Instances(resource), new InstancesWithChecks(resource));
-    }
 
     record Names(CatalogResource resource) implements FastPath {
         @Override

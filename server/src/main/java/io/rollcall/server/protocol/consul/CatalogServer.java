@@ -6,7 +6,6 @@ import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.measurement.MetricPage;
 import io.rollcall.server.registry.restart.RestartGrace;
 import io.rollcall.server.registry.view.changes.ChangeFeed;
-import java.util.ArrayList;
 import java.util.List;
 
 /** The catalog of one node. */
@@ -15,7 +14,7 @@ final class CatalogServer implements Feature.Part {
     private final Catalog catalog;
     private final BlockingQueries blocking;
 
-    private final List<Object> routes = new ArrayList<>();
+    private final List<Object> routes;
     private final ChangeFeed.Subscription subscription;
 
     private CatalogServer(NodeContext node) {
@@ -23,9 +22,12 @@ final class CatalogServer implements Feature.Part {
         catalog = new Catalog(node.reader());
         blocking = new BlockingQueries(catalog, node.environment().loop("catalog"));
         CatalogResource resource = new CatalogResource(node, catalog, blocking, grace);
-        routes.add(resource);
-        routes.addAll(CachedReads.of(resource));
-        routes.add(new AgentResource(node.config().get(Keys.NAME), node.reader()));
+        routes = List.of(
+                resource,
+                new CachedReads.Names(resource),
+                new CachedReads.Instances(resource),
+                new CachedReads.InstancesWithChecks(resource),
+                new AgentResource(node.config().get(Keys.NAME), node.reader()));
         subscription = node.reader().changes().subscribe(key -> blocking.changed());
     }
 

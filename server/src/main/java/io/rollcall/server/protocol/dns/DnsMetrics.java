@@ -14,14 +14,14 @@ final class DnsMetrics {
 
     private final Map<Transport, Counts> counts = new EnumMap<>(Transport.class);
     private final LongAdder truncated = new LongAdder();
-    private final LongAdder droppedConnections = new LongAdder();
-    private final LongAdder foundHosts = new LongAdder();
-    private final LongAdder failedHosts = new LongAdder();
-    private final LongAdder droppedHostNames = new LongAdder();
-    private final LongAdder waiting = new LongAdder();
-    private final LongAdder refusedWaits = new LongAdder();
-    private volatile int connections;
-    private volatile int hostNames;
+    final LongAdder droppedConnections = new LongAdder();
+    final LongAdder foundHosts = new LongAdder();
+    final LongAdder failedHosts = new LongAdder();
+    final LongAdder droppedHostNames = new LongAdder();
+    final LongAdder waiting = new LongAdder();
+    final LongAdder refusedWaits = new LongAdder();
+    volatile int connections;
+    volatile int hostNames;
 
     private record Counts(Map<ResponseCode, LongAdder> answered, LongAdder ignored) {}
 
@@ -44,34 +44,6 @@ final class DnsMetrics {
 
     void ignored(Transport transport) {
         of(transport).ignored.increment();
-    }
-
-    void connections(int open) {
-        connections = open;
-    }
-
-    void connectionDropped() {
-        droppedConnections.increment();
-    }
-
-    void lookedUp(boolean isFound) {
-        (isFound ? foundHosts : failedHosts).increment();
-    }
-
-    void hostNames(int kept) {
-        hostNames = kept;
-    }
-
-    void hostNameDropped() {
-        droppedHostNames.increment();
-    }
-
-    void waiting(int change) {
-        waiting.add(change);
-    }
-
-    void waitRefused() {
-        refusedWaits.increment();
     }
 
     private Counts of(Transport transport) {

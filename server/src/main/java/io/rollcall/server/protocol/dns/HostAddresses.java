@@ -172,7 +172,7 @@ final class HostAddresses {
             }
             known = new Known(text);
             names.put(name, known);
-            metrics.hostNames(names.size());
+            metrics.hostNames = names.size();
         }
         known.listedNanos = nowNanos;
         return known;
@@ -184,7 +184,7 @@ final class HostAddresses {
             budget.take(Share.CACHED_ANSWERS, NAME_BYTES);
             return true;
         }
-        metrics.hostNameDropped();
+        metrics.droppedHostNames.increment();
         Iterator<Known> oldest = names.values().iterator();
         if (oldest.next().lookup != null) {
             return false;
@@ -251,7 +251,7 @@ final class HostAddresses {
             known.resultNanos = loop.nanos();
             known.lookup = null;
         }
-        metrics.lookedUp(!found.isEmpty());
+        (found.isEmpty() ? metrics.failedHosts : metrics.foundHosts).increment();
         if (isNewFailure) {
             log.warn(
                     "this node finds no address for the registered host name {}, so DNS gives its last address, or else"

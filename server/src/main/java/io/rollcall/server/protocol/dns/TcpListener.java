@@ -129,7 +129,7 @@ final class TcpListener implements Runnable {
             close(connection);
         }
         while (unreadBytes > budget.capacity(Share.UNREAD_ANSWERS) / 100 * UNREAD_PERCENT) {
-            metrics.connectionDropped();
+            metrics.droppedConnections.increment();
             close(connections.stream()
                     .filter(slow -> slow.unreadBytes() > 0)
                     .findFirst()
@@ -172,7 +172,7 @@ final class TcpListener implements Runnable {
             TcpConnection connection = new TcpConnection(key, client, responder, budget, waiting, this::execute);
             key.attach(connection);
             markActive(connection);
-            metrics.connections(connections.size());
+            metrics.connections = connections.size();
             return true;
         } catch (IOException gone) {
             budget.giveBack(Share.CONNECTIONS, TcpConnection.BYTES);
@@ -185,7 +185,7 @@ final class TcpListener implements Runnable {
         if (connections.size() < maxConnections && budget.tryTake(Share.CONNECTIONS, TcpConnection.BYTES)) {
             return true;
         }
-        metrics.connectionDropped();
+        metrics.droppedConnections.increment();
         if (connections.isEmpty() || !responder.isAllowed(client)) {
             return false;
         }
@@ -214,7 +214,7 @@ final class TcpListener implements Runnable {
         if (connections.remove(connection)) {
             unreadBytes -= connection.unreadBytes();
             budget.giveBack(Share.CONNECTIONS, TcpConnection.BYTES);
-            metrics.connections(connections.size());
+            metrics.connections = connections.size();
         }
         try {
             connection.close();

@@ -38,7 +38,7 @@ final class WaitingQueries {
         public void close() {
             usedBytes.addAndGet(-bytes);
             budget.giveBack(Share.REQUEST_BODIES, bytes);
-            metrics.waiting(-1);
+            metrics.waiting.decrement();
         }
     }
 
@@ -57,11 +57,11 @@ final class WaitingQueries {
         int bytes = QUERY_BYTES + message.limit() + LOOKUP_BYTES * lookups.size();
         if (usedBytes.addAndGet(bytes) > MAX_BYTES || !budget.tryTake(Share.REQUEST_BODIES, bytes)) {
             usedBytes.addAndGet(-bytes);
-            metrics.waitRefused();
+            metrics.refusedWaits.increment();
             return false;
         }
         Query query = new Query(message, bytes);
-        metrics.waiting(1);
+        metrics.waiting.increment();
         CompletableFuture.allOf(lookups.toArray(CompletableFuture<?>[]::new))
                 .thenRunAsync(() -> resume.accept(query), thread);
         return true;

@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.peers;
 
+import io.rollcall.client.internal.net.OutgoingRequest;
 import io.rollcall.replication.PeerReplicator;
 import io.rollcall.replication.peer.PeerAddress;
 import io.rollcall.replication.peer.PeerReply;
@@ -128,7 +129,7 @@ public final class HttpPeerTransport implements PeerTransport {
         });
     }
 
-    private PeerHttpClient.Post signed(Message message, OutgoingSession.Open open, long number) {
+    private OutgoingRequest signed(Message message, OutgoingSession.Open open, long number) {
         PackedBody body = PackedBody.of(message.request.encodeFor(open.release()));
         NodeId sender = self.get();
         byte[] code = PeerProof.request(
@@ -144,7 +145,7 @@ public final class HttpPeerTransport implements PeerTransport {
         headers.put(
                 PeerHeaders.AUTHORIZATION,
                 PeerHeaders.credentials(open.id(), Long.toString(number), PeerProof.text(code)));
-        return new PeerHttpClient.Post(headers, body.bytes());
+        return new OutgoingRequest("POST", message.to, headers, body.bytes());
     }
 
     private PeerReply reply(OutgoingSession.Open open, long number, PeerHttpClient.Result result) {

@@ -74,7 +74,6 @@ final class Membership implements Feature.Part, Peers {
     private final Config config;
     private final List<byte[]> secrets;
     private final Replica replica;
-    private final PeerTransport transport;
     private final PeerReplicator replicator;
     private final PeerQuestions questions;
     private final Discovery discovery;
@@ -97,10 +96,9 @@ final class Membership implements Feature.Part, Peers {
         if (secret != null && access != null) {
             access.credentials().useClusterSecrets(secrets);
         }
-        transport = transport(secret, tls);
         replicator = new PeerReplicator(
                 replica,
-                transport,
+                transport(secret, tls),
                 loop,
                 new SplittableRandom(environment.random().nextLong()),
                 settings(config, node.budget()),

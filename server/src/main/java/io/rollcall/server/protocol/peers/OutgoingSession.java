@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.peers;
 
+import io.rollcall.client.internal.net.OutgoingRequest;
 import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.wire.Releases;
@@ -101,7 +102,7 @@ final class OutgoingSession {
                 PeerHeaders.credentials(nonce, PeerProof.text(PeerProof.hello(signing, sender, nonce))));
         http.send(
                 hello,
-                () -> new PeerHttpClient.Post(headers, new byte[0]),
+                () -> new OutgoingRequest("POST", hello, headers, new byte[0]),
                 HELLO_TIMEOUT,
                 MAX_ANSWER_BYTES,
                 result -> finishHello(state(result, signing, sender, nonce)));

@@ -16,8 +16,8 @@ final class AllMetrics {
 
     static List<Metric> of(LocalNode node) {
 
-        List<Metric> metrics =
-                new ArrayList<>(MetricPage.of(MetricsFeature.groups(node.node)).metrics());
+        List<Metric> metrics = new ArrayList<>(MetricPage.of(MetricsFeature.groups(node.node), namespace -> true)
+                .metrics());
         new MetricsRegistry(List.of())
                 .registry()
                 .getPrometheusRegistry()

@@ -107,10 +107,12 @@ class DeployedQueriesTest {
                 Map<String, Set<String>> scraped = ScrapedCluster.labels(cluster);
                 // Add the metrics that have samples only with a Eureka peer, with issuers, or during an outage.
                 var node = cluster.node("a").node;
-                MetricPage.of(List.of(
-                                new EurekaMetrics(EurekaReport.NONE),
-                                page -> Issuers.metrics(node.issuers(), page),
-                                new VerdictMetrics(node.outages().verdicts(), node.reader())))
+                MetricPage.of(
+                                List.of(
+                                        new EurekaMetrics(EurekaReport.NONE),
+                                        page -> Issuers.metrics(node.issuers(), page),
+                                        new VerdictMetrics(node.outages().verdicts(), node.reader())),
+                                namespace -> true)
                         .metrics()
                         .forEach(metric -> scraped.put(metric.name(), Set.copyOf(metric.labels())));
                 assertThat(queries)

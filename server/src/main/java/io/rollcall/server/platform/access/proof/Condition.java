@@ -16,7 +16,7 @@ public final class Condition {
     /** Matches any text, so no role may use it. A plain star within a value keeps its released meaning. */
     private static final String ANY = "{*}";
 
-    /** Release 6 refuses these braces, so no line of its files can gain a match. */
+    /** Matches one word of a claim that has several, such as {@code scope}. */
     private static final Pattern ONE_WORD = Pattern.compile("\\{word:([^ ]+)}");
 
     /** The characters that a placeholder matches. They exclude stars and commas, so a claim cannot widen its role. */

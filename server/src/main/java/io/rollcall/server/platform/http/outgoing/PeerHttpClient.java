@@ -66,22 +66,15 @@ public final class PeerHttpClient {
         T read(OpenAnswer answer) throws IOException, InterruptedException;
     }
 
-    /** The content of a POST request. */
-    @SuppressWarnings("ArrayRecordComponent") // never modified or compared
-    public record Post(Map<String, String> headers, byte[] body) {}
-
     /**
-     * Sends a POST request.
+     * Sends a request, and reads its whole answer.
      *
-     * @param content called on the thread of the request, so that encoding and signing do not delay the caller
+     * @param request called on the thread of the request, so that encoding and signing do not delay the caller
      * @param timeout the time until the last byte of the answer
      * @param whenDone called once, on any thread
      */
-    public void send(URI to, Supplier<Post> content, Duration timeout, int maxBytes, Consumer<Result> whenDone) {
-        Supplier<OutgoingRequest> request = () -> {
-            Post post = content.get();
-            return new OutgoingRequest("POST", to, post.headers, post.body);
-        };
+    public void send(
+            URI to, Supplier<OutgoingRequest> request, Duration timeout, int maxBytes, Consumer<Result> whenDone) {
         new Call<>(
                         to,
                         request,

@@ -26,6 +26,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /** Sends the same requests as another Eureka server. Limits the time and the size of answers. */
@@ -64,7 +65,8 @@ final class HttpEurekaTransport implements EurekaTransport {
                 Map<String, String> headers = headers(to);
                 headers.put("Content-Type", "application/json");
                 URI uri = URI.create(to.address() + "peerreplication/batch/");
-                client.send(uri, () -> new PeerHttpClient.Post(headers, body), WITHIN, MAX_ANSWER_BYTES, result -> {
+                Supplier<OutgoingRequest> request = () -> new OutgoingRequest("POST", uri, headers, body);
+                client.send(uri, request, WITHIN, MAX_ANSWER_BYTES, result -> {
                     long received = result instanceof PeerHttpClient.Answer answer
                             ? answer.body().bytes().length
                             : 0;

@@ -6,6 +6,7 @@ import com.github.tomakehurst.wiremock.WireMockServer;
 import com.github.tomakehurst.wiremock.client.WireMock;
 import com.github.tomakehurst.wiremock.http.Fault;
 import io.rollcall.client.internal.http.HttpFailure;
+import io.rollcall.client.internal.net.OutgoingRequest;
 import io.rollcall.client.loop.ThreadLoop;
 import io.rollcall.server.node.PatientEnvironment;
 import io.rollcall.server.platform.Environment;
@@ -21,7 +22,6 @@ import java.net.SocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -50,13 +50,9 @@ class PeerHttpClientTest {
 
     private PeerHttpClient.Result post(int port, Duration within) {
         CompletableFuture<PeerHttpClient.Result> result = new CompletableFuture<>();
+        String url = "http://127.0.0.1:" + port + "/";
         new PeerHttpClient(environment, loop, Optional.empty())
-                .send(
-                        URI.create("http://127.0.0.1:" + port + "/"),
-                        () -> new PeerHttpClient.Post(Map.of(), new byte[0]),
-                        within,
-                        1_000,
-                        result::complete);
+                .send(URI.create(url), () -> OutgoingRequest.of("POST", url), within, 1_000, result::complete);
         return result.join();
     }
 
@@ -130,10 +126,11 @@ class PeerHttpClientTest {
     @Test
     void content_that_cannot_be_sent_fails_the_request() {
         CompletableFuture<PeerHttpClient.Result> result = new CompletableFuture<>();
+        String url = "http://127.0.0.1:" + Ports.refusing();
         new PeerHttpClient(environment, loop, Optional.empty())
                 .send(
-                        URI.create("http://127.0.0.1:" + Ports.refusing()),
-                        () -> new PeerHttpClient.Post(Map.of("Name", "a\nb"), new byte[0]),
+                        URI.create(url),
+                        () -> OutgoingRequest.of("POST", url).with("Name", "a\nb"),
                         AMPLE,
                         1_000,
                         result::complete);
