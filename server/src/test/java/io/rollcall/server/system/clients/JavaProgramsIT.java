@@ -100,7 +100,8 @@ class JavaProgramsIT {
                     .group(1);
             shop.awaitLine(Pattern.compile("answered by http://127.0.0.1:" + port + "/"), PATIENCE);
 
-            orders.stop();
+            orders.signal("TERM");
+            orders.awaitEnd(PATIENCE);
 
             assertThat(orders.output()).contains("cancelled ORDERS/");
         }

@@ -176,7 +176,8 @@ class PlainServicesIT {
                 cluster.awaitWhole();
                 for (Shop shop : shops) {
                     TestProcess leaving = shop.services.remove(0);
-                    leaving.stop();
+                    leaving.signal("TERM");
+                    leaving.awaitEnd(PATIENCE);
                     assertThat(leaving.output()).contains("cancelled");
                     shop.addService();
                     shop.assertCallsGoOn(0);
