@@ -348,6 +348,14 @@ groups:
           summary: "{{ $labels.instance }} cannot write its log"
           runbook: docs/runbook.md#the-log-is-blocked
 
+      - alert: RollcallMaintenanceForgotten
+        expr: max by (job, namespace, registry_namespace) (registry_maintenance_age_seconds{job=~".*rollcall.*"}) > 6 * 3600
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "A maintenance rule in {{ $labels.registry_namespace }} has kept instances out for more than 6 hours"
+          runbook: docs/runbook.md#a-maintenance-rule-was-forgotten
+
       - alert: RollcallSettingNotInEffect
         # The wait covers a rolling restart, in which the nodes differ.
         expr: count by (job, namespace, cause) (registry_settings_not_in_effect{job=~".*rollcall.*"} > 0)

@@ -51,7 +51,7 @@ type Located = InstanceName & { namespace: string; host: string };
 type Selector = {
   namespace: string; app: string | null; id: string | null; host: string | null; zone: string | null; where: string[];
 };
-type Rule = Selector & { reason: string; by: string; since: string; until: string | null };
+type Rule = Selector & { reason: string; by: string; hasLogin: boolean; since: string; until: string | null };
 type RuleList = { rules: { rule: Rule }[]; refusal: string | null };
 type Maintenance = {
   state: "PREVIEW" | "WAITING" | "INCOMPLETE" | "DONE"; message: string;

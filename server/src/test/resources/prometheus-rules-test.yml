@@ -519,6 +519,22 @@ tests:
               summary: a cannot write its log
               runbook: docs/runbook.md#the-log-is-blocked
 
+  - name: a maintenance rule gets old at two nodes, and short ones follow each other
+    interval: 1m
+    input_series:
+      - { series: 'registry_maintenance_age_seconds{job="rollcall", instance="a", registry_namespace="public"}', values: '21000+60x40' }
+      - { series: 'registry_maintenance_age_seconds{job="rollcall", instance="b", registry_namespace="public"}', values: '21000+60x40' }
+      - { series: 'registry_maintenance_age_seconds{job="rollcall", instance="a", registry_namespace="dev"}', values: '600x40' }
+    alert_rule_test:
+      - { eval_time: 25m, alertname: RollcallMaintenanceForgotten, exp_alerts: [] }
+      - eval_time: 27m
+        alertname: RollcallMaintenanceForgotten
+        exp_alerts:
+          - exp_labels: { severity: warning, job: rollcall, registry_namespace: public }
+            exp_annotations:
+              summary: A maintenance rule in public has kept instances out for more than 6 hours
+              runbook: docs/runbook.md#a-maintenance-rule-was-forgotten
+
   - name: settings differ at all nodes, and a changed file is applied in time
     interval: 1m
     input_series:

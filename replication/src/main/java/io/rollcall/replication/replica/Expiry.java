@@ -6,6 +6,7 @@ import io.rollcall.replication.lease.HeldKeys;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.lease.Protection;
 import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.record.TombstoneReason;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -87,6 +88,15 @@ public final class Expiry {
     public void evictEarly(InstanceKey key) {
         synchronized (replica) {
             parts.preservation.evictEarly(key);
+        }
+    }
+
+    /** Evicts an instance if it {@link #isOnlyRemembered}, on an operator's request. A renewal elsewhere refutes that. */
+    public void evictRemembered(InstanceKey key) {
+        synchronized (replica) {
+            if (isOnlyRemembered(key) && parts.identity.fenced() == null) {
+                parts.writer.remove(parts.state.table().requireInstance(key), TombstoneReason.ORPHAN);
+            }
         }
     }
 

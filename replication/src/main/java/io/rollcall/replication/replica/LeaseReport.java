@@ -39,6 +39,13 @@ public final class LeaseReport {
         return lease.isPermanent() ? Duration.ZERO : Duration.ofNanos(Math.max(state.now() - aliveAt(lease), 0));
     }
 
+    /** Whether this node itself has received a renewal or a registration within this running time. */
+    public boolean isRenewedHereWithin(Lease lease, Duration time) {
+        return lease.isHeard(state.now())
+                && !lease.isUnconfirmed()
+                && state.now() - state.leases().lastRenewal(lease) <= time.toNanos();
+    }
+
     /** Returns the rest of a lease in running time, the full duration for a persistent entry. */
     public Duration remaining(Lease lease) {
         if (lease.isPermanent()) {

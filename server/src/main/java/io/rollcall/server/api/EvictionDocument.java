@@ -21,7 +21,7 @@ public record EvictionDocument(
     /**
      * An application that has held instances, or loses its last ones.
      *
-     * @param losesLast whether the eviction leaves no UP instance, now or when the leases at a silent or stopped node end
+     * @param losesLast whether the eviction leaves the application or one of its virtual addresses no UP instance, now or when the leases at a silent or stopped node end
      */
     public record Application(String namespace, String name, List<String> held, int living, boolean losesLast) {}
 

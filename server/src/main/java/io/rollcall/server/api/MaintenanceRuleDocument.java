@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param namespace a name, or {@code *} for all
  * @param where conditions on metadata, each as {@code KEY=VALUE}
  * @param by empty unless the reader is an operator
+ * @param hasLogin whether a login has set it. Other logins then need {@code take-over}
  * @param until null if the rule has no time limit
  */
 public record MaintenanceRuleDocument(
@@ -25,6 +26,7 @@ public record MaintenanceRuleDocument(
         List<String> where,
         String reason,
         String by,
+        boolean hasLogin,
         String since,
         @Nullable String until) {
 
@@ -68,8 +70,11 @@ public record MaintenanceRuleDocument(
         }
     }
 
+    /** Returns a command that works for each login, and whatever namespace a variable names. */
     public String offCommand() {
-        return "rollcall maintenance off " + arguments();
+        return "rollcall maintenance off " + arguments()
+                + (namespace.equals(Namespace.PUBLIC.name()) ? " --namespace " + namespace : "")
+                + (hasLogin ? " --take-over" : "");
     }
 
     /** Returns a text such as "maintenance of ORDERS --host web-1, set TIME by ann (kernel)". */

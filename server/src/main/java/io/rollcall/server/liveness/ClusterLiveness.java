@@ -1,13 +1,16 @@
 package io.rollcall.server.liveness;
 
+import io.rollcall.client.loop.Loop;
 import io.rollcall.server.cluster.OwnStanding;
 import io.rollcall.server.cluster.Peers;
 import io.rollcall.server.liveness.crashes.ClientRequests;
 import io.rollcall.server.liveness.crashes.CrashDetector;
 import io.rollcall.server.liveness.crashes.PortFile;
+import io.rollcall.server.liveness.crashes.SignsOfLife;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.Pauses;
 import io.rollcall.server.platform.config.Config;
+import io.rollcall.server.platform.config.Exposure;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.files.UnsavedFiles;
 import io.rollcall.server.registry.RegistryCore;
@@ -22,6 +25,7 @@ public final class ClusterLiveness implements AutoCloseable {
     private final UnsavedFiles unsaved;
     private final ClusterHolds holds;
     private final CrashDetector crashes;
+    private final SignsOfLife signs;
     private final Eviction eviction;
 
     /**
@@ -47,6 +51,9 @@ public final class ClusterLiveness implements AutoCloseable {
         holds = new ClusterHolds(core, config, environment, standing::isCutOff, file);
         crashes = new CrashDetector(
                 config, environment, core.replica(), requests, core.registry().history(), core.reader()::holds, pauses);
+        Loop probes = environment.loop("signs-of-life");
+        signs = new SignsOfLife(
+                core.replica(), requests, probes, environment.connector(probes), Exposure.allowedTargets(config));
         eviction = new Eviction(core, holds, standing, peers);
     }
 
@@ -69,6 +76,10 @@ public final class ClusterLiveness implements AutoCloseable {
 
     public CrashDetector crashes() {
         return crashes;
+    }
+
+    public SignsOfLife signs() {
+        return signs;
     }
 
     public Eviction eviction() {

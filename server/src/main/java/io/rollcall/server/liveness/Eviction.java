@@ -15,7 +15,6 @@ import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.registry.RegistryCore;
 import io.rollcall.server.registry.holds.Holds;
-import io.rollcall.server.registry.holds.Liveness;
 import io.rollcall.server.registry.pods.Roster;
 import io.rollcall.server.registry.read.OwnInstances;
 import java.util.Comparator;
@@ -70,6 +69,13 @@ public record Eviction(RegistryCore core, ClusterHolds clusterHolds, OwnStanding
             core.registry().releaseHeld(new Namespace(name));
             clusterHolds.evictFound(new Namespace(name));
         }
+        Holds holds = core.reader().holds();
+        storedNames(each -> release.namespaces.contains(each.name()))
+                .filter(holds.byApplication()::containsKey)
+                .flatMap(app -> core.reader().own().instances(app).stream())
+                .map(LiveInstance::key)
+                .filter(holds::contains)
+                .forEach(core.replica().expiry()::evictRemembered);
     }
 
     /**
@@ -119,12 +125,15 @@ public record Eviction(RegistryCore core, ClusterHolds clusterHolds, OwnStanding
     private Application application(StoredName name, Holds holds, boolean releasesSilent) {
         List<LiveInstance> instances = core.reader().own().instances(name);
         Roster roster = core.pods().roster(name);
-        List<InstanceKey> living = roster.registered().stream()
+        List<LiveInstance> living = roster.registered().stream()
                 .filter(instance -> holds.liveness(instance).isLiving())
-                .map(LiveInstance::key)
                 .toList();
-        boolean keepsOne =
-                roster.readyPods() > 0 || living.stream().anyMatch(key -> !releasesSilent || !hasLostHome(key));
+        List<LiveInstance> taken = Stream.concat(
+                        instances.stream().filter(each -> holds.liveness(each).isHeld()),
+                        living.stream().filter(each -> releasesSilent && hasLostHome(each.key())))
+                .toList();
+        // A joined instance is no survivor here, because this cluster would lose its own last one unasked.
+        Survivors survivors = new Survivors(core, each -> !releasesSilent || !hasLostHome(each.key()), List.of());
         return new Application(
                 name.namespace().name(),
                 name.shown(),
@@ -134,10 +143,8 @@ public record Eviction(RegistryCore core, ClusterHolds clusterHolds, OwnStanding
                         .map(InstanceKey::id)
                         .sorted()
                         .toList(),
-                roster.readyPods() + living.size(),
-                !keepsOne
-                        && (!living.isEmpty()
-                                || instances.stream().map(holds::liveness).anyMatch(Liveness::isHeld)));
+                roster.ready().size() + living.size(),
+                survivors.lossBy(name, taken).isPresent());
     }
 
     /** A silent node can be released only as a whole, so no other namespace may depend on its silence. */

@@ -4,6 +4,7 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.api.MaintenanceRuleDocument;
 import io.rollcall.server.cluster.Peers;
+import io.rollcall.server.liveness.crashes.SignsOfLife;
 import io.rollcall.server.maintenance.documents.RuleDocuments;
 import io.rollcall.server.maintenance.hosts.Inventory;
 import io.rollcall.server.maintenance.hosts.RulePolicy;
@@ -21,6 +22,8 @@ import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.registry.RegistryCore;
 import io.rollcall.server.registry.selectors.RuleTarget;
 import io.rollcall.server.registry.watch.DeliveryTracker;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -31,6 +34,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Wires the maintenance rules of one node: their tables, their exchange with the peers, and the requests. Thread-safe. */
 public final class Maintenance {
+    /** The alert RollcallMaintenanceForgotten has the same time. */
+    private static final Duration FORGOTTEN_AFTER = Duration.ofHours(6);
+
+    private static final int MOST_NAMED = 10;
+
     private final MaintenanceParts parts;
     private final RulePolicy policy;
     private final Coordinator coordinator;
@@ -41,11 +49,12 @@ public final class Maintenance {
             Environment environment,
             Supplier<Peers> peers,
             DeliveryTracker deliveries,
+            SignsOfLife signs,
             UnsavedFiles unsaved) {
         Rulebook rules = new Rulebook(core.budget().heapBytes(), core::applyRules);
         core.budget().report(Share.REGISTRY, rules::bytes);
         ClusterRules cluster = new ClusterRules(core.registry(), rules, config, environment, peers, unsaved);
-        parts = new MaintenanceParts(core, rules, cluster, peers, deliveries, config, environment);
+        parts = new MaintenanceParts(core, rules, cluster, peers, deliveries, signs, config, environment);
         policy = new RulePolicy(parts);
         coordinator = new Coordinator(parts);
     }
@@ -91,12 +100,41 @@ public final class Maintenance {
                         expected(rule, mayRead)))
                 .toList();
         RuleTarget anyHost = new RuleTarget("any", namespace.name());
+        List<String> problems = new ArrayList<>(policy.problems(rules));
+        rules.stream()
+                .filter(rule -> rule.mayBeForgotten()
+                        && matches.containsKey(rule.target())
+                        && age(rule).compareTo(FORGOTTEN_AFTER) > 0)
+                .limit(MOST_NAMED)
+                .map(rule -> RuleDocuments.of(rule, false))
+                .forEach(
+                        rule -> problems.add("The maintenance of " + rule.arguments() + " has kept instances out since "
+                                + rule.since() + "; if it was forgotten, run " + rule.offCommand()));
+        parts.rules()
+                .nearlyFull(target -> RulePolicy.maySee(sender, target))
+                .forEach(owner -> problems.add("Maintenance rules, also ended ones, nearly fill their memory for "
+                        + owner + "; reuse selectors, such as --host in place of ids"));
         return new MaintenanceRuleDocument.Listing(
                 entries,
-                policy.problems(rules),
+                problems,
                 coordinator.delay().toSeconds(),
                 policy.refusal(namespace, policy.scope(anyHost, anyHost::equals))
                         .orElse(null));
+    }
+
+    /** The age of each rule that may have been forgotten, and that covers an instance. */
+    public Map<RuleTarget, Duration> ages() {
+        List<MaintenanceRule> open = rules().active().all().stream()
+                .filter(MaintenanceRule::mayBeForgotten)
+                .toList();
+        Map<RuleTarget, Integer> matches = open.isEmpty() ? Map.of() : countMatches(any -> true);
+        return open.stream()
+                .filter(rule -> matches.containsKey(rule.target()))
+                .collect(Collectors.toMap(MaintenanceRule::target, this::age));
+    }
+
+    private Duration age(MaintenanceRule rule) {
+        return Duration.ofMillis(Math.max(0, parts.environment().wall().millis() - rule.stamp()));
     }
 
     private Map<RuleTarget, Integer> countMatches(Predicate<Namespace> mayRead) {

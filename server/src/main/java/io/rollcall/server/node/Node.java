@@ -20,6 +20,7 @@ import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.liveness.ClusterLiveness;
 import io.rollcall.server.liveness.HoldFile;
 import io.rollcall.server.maintenance.Maintenance;
+import io.rollcall.server.outages.OutageFile;
 import io.rollcall.server.outages.Outages;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.Pauses;
@@ -187,7 +188,7 @@ public final class Node implements NodeContext, AutoCloseable {
                 ? Optional.of(new HoldFile(config.nodeFile("holds"), this::flushList))
                 : Optional.empty();
         liveness = new ClusterLiveness(core, config, environment, this::peers, standing, pauses, holdFile, unsaved);
-        maintenance = new Maintenance(core, config, environment, this::peers, deliveries, unsaved);
+        maintenance = new Maintenance(core, config, environment, this::peers, deliveries, liveness.signs(), unsaved);
         parts = this.features.stream().map(feature -> feature.open(this)).toList();
         peers = parts.stream()
                 .flatMap(part -> part.peers().stream())
@@ -265,7 +266,11 @@ public final class Node implements NodeContext, AutoCloseable {
     }
 
     private void runStartSequence() {
-        outages.start(this::isSynchronized, standing, liveness.holds(), sequence);
+        Optional<OutageFile> outageFile = config.get(Keys.REMEMBER)
+                ? Optional.of(new OutageFile(
+                        config.nodeFile("outages"), environment.wall(), environment.loop("outage-file"), unsaved))
+                : Optional.empty();
+        outages.start(this::isSynchronized, standing, liveness.holds(), outageFile, sequence);
         liveness.holds().start();
         maintenance.cluster().addTo(sequence);
         pollers.addTo(sequence);

@@ -11,4 +11,13 @@ import java.time.Instant;
  * @param failedFor how much longer the application counts as unavailable
  * @param keptFor how much longer it counts at least as stopped
  */
-public record Absence(StoredName application, Instant since, Duration length, Duration failedFor, Duration keptFor) {}
+public record Absence(StoredName application, Instant since, Duration length, Duration failedFor, Duration keptFor) {
+    /** Returns the report as it would be after {@code time} without a change. */
+    Absence after(Duration time) {
+        return new Absence(application, since, length.plus(time), rest(failedFor, time), rest(keptFor, time));
+    }
+
+    private static Duration rest(Duration whole, Duration passed) {
+        return whole.compareTo(passed) > 0 ? whole.minus(passed) : Duration.ZERO;
+    }
+}

@@ -56,10 +56,14 @@ public final class Outages {
 
     /** Begins to update the verdicts and to answer the peers. Call this before {@link ClusterHolds#start}. */
     public void start(
-            BooleanSupplier isSynchronized, OwnStanding standing, ClusterHolds holds, StartSequence sequence) {
+            BooleanSupplier isSynchronized,
+            OwnStanding standing,
+            ClusterHolds holds,
+            Optional<OutageFile> file,
+            StartSequence sequence) {
         VerdictUpdates updates = verdicts.start(
                 isSynchronized, standing::mayBeCutOff, core.replica().expiry()::hasSilentNode);
-        new ClusterVerdicts(updates, peers.get().questions(), config).follow(holds, sequence);
+        new ClusterVerdicts(updates, peers.get().questions(), file, config).follow(holds, sequence);
         peers.get().questions().answer(RETIRE, asked -> Optional.of(verdicts.retire(asked)));
     }
 

@@ -64,6 +64,11 @@ public final class VerdictUpdates {
         return !hasSeenAll || isWaiting || incidents.hasChanged() || isReviewDue();
     }
 
+    /** Whether the node has the registry, without which it ignores news. */
+    boolean isReady() {
+        return verdicts.isReady();
+    }
+
     private boolean isReviewDue() {
         return !(incidents.isEmpty() && policy.required().isEmpty())
                 && nanos.getAsLong() - reviewedAt >= Verdicts.REVIEW_INTERVAL.toNanos();

@@ -181,6 +181,7 @@ class QuestionTextsTest {
         cluster.start().time.pass(Duration.ofSeconds(5));
         String absence = "absent DEV%2FORDERS 1000 60 50 30 900 MY+SHOP\n";
 
+        assertThat(answer("outages")).isEqualTo("none");
         assertThat(answer("outage-news absent BROKEN x x x x x")).isEmpty();
         assertThat(answer("outage-news later kind\nended CART 1\n" + absence)).isEmpty();
         assertThat(answerOfSent("outages")).isEqualTo("absent DEV%2FORDERS 1000 60 50 0 900\n");

@@ -70,6 +70,52 @@ class VerdictsInClusterTest {
     }
 
     @Test
+    void an_outage_and_then_its_retirement_outlast_a_crash_of_all_nodes() {
+        at("a").run("1", InstanceStatus.DOWN);
+        at("a").pass(70);
+        cluster.node("a").cancel(new InstanceKey("ORDERS", "1"));
+        at("a").pass(15);
+        assertEverywhere("UNAVAILABLE");
+        Instant since = Instant.parse(at("a").document().path("since").asText());
+
+        restartAll();
+        assertEverywhere("UNAVAILABLE");
+        assertThat(Instant.parse(at("c").document().path("since").asText()))
+                .isBetween(since.minusSeconds(2), since.plusSeconds(2));
+
+        CommandRun.at(cluster.node("b"), "retire", "orders").expect(0);
+        at("a").pass(15);
+        restartAll();
+        assertThat(cluster.nodes())
+                .allSatisfy(node ->
+                        assertThat(node.get("/metrics").text()).doesNotContain("registry_application_verdict{"));
+    }
+
+    @Test
+    void a_node_ignores_its_saved_outage_if_a_running_peer_knows_of_none() {
+        at("a").crash("1");
+        at("a").pass(60);
+        cluster.member("c").kill();
+        InstanceKey job = cluster.node("a")
+                .register(LocalNode.instance("ORDERS", "2").withMetadata(Map.of("rollcall.optional", "true")));
+        renewAtA(job, 600);
+        cluster.node("a").cancel(job);
+        at("a").pass(60);
+
+        cluster.start();
+        at("a").pass(15);
+
+        assertThat(cluster.node("c").get("/metrics").text()).doesNotContain("registry_application_verdict{");
+    }
+
+    private void restartAll() {
+        cluster.members().forEach(VirtualNode::kill);
+        cluster.time.pass(Duration.ofMinutes(2));
+        cluster.start();
+        at("a").pass(15);
+    }
+
+    @Test
     void a_stopped_application_causes_no_message() {
         LongAdder questions = new LongAdder();
         cluster.observeRequests((kind, request) -> questions.add(kind == PeerRequest.Kind.INQUIRY ? 1 : 0));

@@ -172,7 +172,7 @@ public final class EvictCommand extends NodeCommand {
             console.err().println("rollcall: the instances of a silent or stopped node return if they still renew");
         }
         preview.applications().stream()
-                .filter(app -> app.losesLast() && app.living() > 0)
+                .filter(app -> app.losesLast() && app.living() > 0 && preview.silentNodes() == SilentNodes.INCLUDED)
                 .forEach(app -> console.err()
                         .println("rollcall: all living instances of " + name(app)
                                 + " are at a silent or stopped node, so they go too when their leases end"));

@@ -27,6 +27,16 @@ abstract class MaintenanceChange extends NodeCommand {
     @Mixin
     final SelectorOptions selector = new SelectorOptions();
 
+    @Option(
+            names = "--reason",
+            paramLabel = "TEXT",
+            description =
+                    "Why the instances are out of service. The command refuses to change a rule with another reason.")
+    private @Nullable String reason;
+
+    @Option(names = "--take-over", description = "Also changes a rule of another login, or with another reason.")
+    private boolean takesOver;
+
     @Option(names = "--dry-run", description = "Shows the instances, and changes nothing.")
     private boolean isDryRun;
 
@@ -81,6 +91,8 @@ abstract class MaintenanceChange extends NodeCommand {
     @Override
     public final int run(Console console) {
         RequestPath query = withOwnOptions(selector.addTo(new RequestPath("maintenance/" + action), console))
+                .with("reason", reason)
+                .withFlag("take-over", takesOver)
                 .withEach("ignore-node", ignoredNodes);
         NodeClient node = at.connect(console);
         MaintenanceReport report = new MaintenanceReport(console, node.namespace());

@@ -32,7 +32,8 @@ final class MaintenanceOff extends MaintenanceChange {
     @Option(
             names = "--stable",
             paramLabel = "TIME",
-            description = "How long the same processes must stay UP first. Default 10s, or 0s with --no-restart.")
+            description =
+                    "How long the same processes must stay UP, and then give a sign of life. Default 10s, or 0s with --no-restart.")
     void setStable(String typed) {
         stable = OptionValue.duration("stable", typed, "0s", "1h");
     }

@@ -13,9 +13,6 @@ import picocli.CommandLine.Option;
         description =
                 "Takes the matching instances out of service, also later ones, and waits until they get no more calls. The rule lasts through restarts.")
 final class MaintenanceOn extends MaintenanceChange {
-    @Option(names = "--reason", paramLabel = "TEXT", description = "Tells others why the instances are out of service.")
-    private @Nullable String reason;
-
     @Option(
             names = "--expect",
             paramLabel = "N",
@@ -23,7 +20,9 @@ final class MaintenanceOn extends MaintenanceChange {
                     "Announces N instances of APP, for which maintenance off waits. They need not run yet. 0 permits any rule without instances.")
     private @Nullable Integer expected;
 
-    @Option(names = "--take-last", description = "Confirms that an application may lose its last living instance.")
+    @Option(
+            names = "--take-last",
+            description = "Confirms that an application or a virtual address may lose its last living instance.")
     private boolean takesLast;
 
     private @Nullable Duration length;
@@ -48,8 +47,7 @@ final class MaintenanceOn extends MaintenanceChange {
 
     @Override
     RequestPath withOwnOptions(RequestPath query) {
-        return query.with("reason", reason)
-                .with("expect", expected)
+        return query.with("expect", expected)
                 .withFlag("take-last", takesLast)
                 .withTime("for", length)
                 .withTime("delay", delay);

@@ -1,6 +1,7 @@
 package io.rollcall.server.cli.maintenance;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.remote.NodeClient;
@@ -25,7 +26,7 @@ record RepeatedRequest(NodeClient node, Console console, MaintenanceReport repor
     }
 
     /**
-     * Returns the final answer, or the last one at the time-out.
+     * Returns the final answer, or the last one at the time-out. Its field {@code changed} covers all requests.
      *
      * @param repetition replaces {@code first} once a node has accepted that
      * @param wait null for the default
@@ -36,6 +37,7 @@ record RepeatedRequest(NodeClient node, Console console, MaintenanceReport repor
         Duration limit = Objects.requireNonNullElse(wait, FIRST_ANSWER_LIMIT);
         // The first short requests show progress early. A slow link needs the longer ones.
         long seconds = 1;
+        boolean hasChanged = false;
         while (true) {
             long sentAt = console.nanos().getAsLong();
             long left = Math.max(1, limit.minus(console.since(start)).toSeconds());
@@ -45,15 +47,22 @@ record RepeatedRequest(NodeClient node, Console console, MaintenanceReport repor
                 limit = wait != null
                         ? wait
                         : Duration.ofSeconds(Math.max(DEFAULT_LIMIT.toSeconds(), 2 * state.delaySeconds()));
+                hasChanged |= state.changed();
                 if (!state.has(State.WAITING) || console.since(start).compareTo(limit) >= 0) {
-                    return answer;
+                    // A node of release 8 does not say, so it may have changed something.
+                    return ((ObjectNode) answer).put("changed", hasChanged || !answer.has("changed"));
                 }
                 query = repetition;
                 seconds = Math.min(2 * seconds, MaintenanceReport.INTERVAL.toSeconds());
                 report.printProgress(state, console.since(start), limit);
             } catch (CommandFailedException failed) {
-                if (failed.exitCode() == CommandFailedException.REFUSED || failed.problem() != ProblemCode.OTHER) {
+                boolean isBusy = failed.problem() == ProblemCode.OVERLOADED;
+                if (failed.exitCode() == CommandFailedException.REFUSED
+                        || !(isBusy || failed.problem() == ProblemCode.OTHER)) {
                     throw failed;
+                }
+                if (isBusy && wait == null && limit.equals(FIRST_ANSWER_LIMIT)) {
+                    limit = DEFAULT_LIMIT;
                 }
                 if (console.since(start).compareTo(limit) >= 0) {
                     throw failed.withMessage(

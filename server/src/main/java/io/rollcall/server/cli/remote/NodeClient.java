@@ -116,7 +116,10 @@ public record NodeClient(
 
     /** Returns what a suggested command must end with to concern the same namespace. */
     public String namespaceOption() {
-        return namespace().isPublic() ? "" : " --namespace " + namespace();
+        // If the user has named public, a variable may name another namespace.
+        boolean isNamed =
+                access.namespace().isPresent() || addresses.get(0).namespace().isPresent();
+        return isNamed ? " --namespace " + namespace() : "";
     }
 
     /** Returns settings for {@link #startClient}. */
@@ -201,7 +204,7 @@ public record NodeClient(
     /**
      * Sends a POST whose answer is a document with a {@code state}, also with the status 409 or 429.
      *
-     * @throws CommandFailedException with the problem {@code OTHER} and the exit code 2 if a repetition may succeed
+     * @throws CommandFailedException with the problem {@code OTHER} or {@code OVERLOADED}, and the exit code 2 if a repetition may succeed
      */
     public JsonNode postForState(String path) {
         Answer answer = first(address -> {
@@ -236,6 +239,7 @@ public record NodeClient(
     private <T> T first(Function<RegistryAddress, T> exchange) {
         SortedMap<Integer, String> failures = new TreeMap<>();
         boolean allLackRoute = true;
+        ProblemCode otherwise = ProblemCode.OTHER;
         int start = answering.get() == NONE ? firstAlive() : answering.get();
         for (int tried = 0; tried < addresses.size(); tried++) {
             int index = (start + tried) % addresses.size();
@@ -249,10 +253,11 @@ public record NodeClient(
                 }
                 failures.put(index, failed.getMessage());
                 allLackRoute &= failed.problem() == ProblemCode.NO_SUCH_PATH;
+                otherwise = failed.problem() == ProblemCode.OVERLOADED ? failed.problem() : otherwise;
             }
         }
         throw new CommandFailedException(String.join("; ", failures.values()))
-                .withProblem(allLackRoute ? ProblemCode.NO_SUCH_PATH : ProblemCode.OTHER);
+                .withProblem(allLackRoute ? ProblemCode.NO_SUCH_PATH : otherwise);
     }
 
     /**
@@ -289,7 +294,8 @@ public record NodeClient(
             throw CommandFailedException.refused(
                     address + " refuses: " + answer.detail() + credentials, answer.problem);
         }
-        throw new CommandFailedException(address + " cannot answer now: " + answer.detail());
+        throw new CommandFailedException(address + " cannot answer now: " + answer.detail())
+                .withProblem(answer.problem == ProblemCode.OVERLOADED ? answer.problem : ProblemCode.OTHER);
     }
 
     /** Reads an answer. Without the fields of a Rollcall node, an error does not say anything about a name. */

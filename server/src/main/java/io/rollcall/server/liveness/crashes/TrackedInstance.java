@@ -122,6 +122,17 @@ final class TrackedInstance {
         return isChanged;
     }
 
+    synchronized long heardAt() {
+        return evidence.heardAt();
+    }
+
+    /** Returns what a single probe needs, also with a long lease or another home; null if it must get none. */
+    synchronized PortFile.@Nullable Row probeTarget() {
+        return statement == null || registeredPort == null || source == null || CheckMetadata.forbidsChecks(statement)
+                ? null
+                : new PortFile.Row(key, registeredPort, source);
+    }
+
     synchronized PortCoverage coverage() {
         if (isExempt) {
             return PortCoverage.EXEMPT;

@@ -9,16 +9,18 @@ import org.jspecify.annotations.Nullable;
  * The answer to {@code POST maintenance/on} and {@code POST maintenance/off}.
  *
  * @param state the name of a {@link State}
+ * @param changed whether this request has begun or ended a rule, or has changed its terms or a weight
  * @param message the result, or what the node waits for. It contains no countdown
  * @param waitsFor the name of a {@link Wait}
  * @param secondsLeft the rest of {@code delaySeconds}; null unless the node waits for it
  * @param delaySeconds the delay of {@code on}, or the stable time of {@code off}
  * @param nodes those that have not confirmed the change
- * @param lastOf the applications that lose their last living instance
+ * @param lastOf the applications that lose their last living instance, or the last one of a virtual address
  * @param matches the number of matching instances, including those that do not fit into {@code instances}
  */
 public record MaintenanceDocument(
         @JsonProperty(required = true) String state,
+        boolean changed,
         String message,
         @Nullable String waitsFor,
         @Nullable Long secondsLeft,

@@ -26,6 +26,7 @@ public final class RuleDocuments {
                         .toList(),
                 rule.reason(),
                 showsAuthor ? rule.author() : "",
+                !rule.login().isEmpty(),
                 time(rule.stamp()),
                 rule.until() == MaintenanceRule.FOREVER ? null : time(rule.until()));
     }

@@ -97,10 +97,12 @@ public record RulePolicy(MaintenanceParts node) {
     /** The rules that a sender may see. */
     public List<MaintenanceRule> visibleTo(@Nullable Identity sender) {
         return node.rules().active().all().stream()
-                .filter(rule -> sender == null
-                        || rule.target().isEverywhere()
-                        || sender.mayRead(new Namespace(rule.target().namespace())))
+                .filter(rule -> maySee(sender, rule.target()))
                 .toList();
+    }
+
+    public static boolean maySee(@Nullable Identity sender, RuleTarget target) {
+        return sender == null || target.isEverywhere() || sender.mayRead(new Namespace(target.namespace()));
     }
 
     /** Says why present rules may not hold. Each text has a cause, a semicolon, and what to do. */

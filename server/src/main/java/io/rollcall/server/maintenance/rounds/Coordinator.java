@@ -1,14 +1,19 @@
 package io.rollcall.server.maintenance.rounds;
 
 import io.rollcall.client.loop.Loop;
+import io.rollcall.client.wire.Excerpt;
 import io.rollcall.server.maintenance.documents.MaintenanceDocument;
 import io.rollcall.server.maintenance.hosts.RulePolicy;
+import io.rollcall.server.maintenance.rounds.MaintenanceRequest.Flag;
 import io.rollcall.server.maintenance.rules.Baseline;
 import io.rollcall.server.maintenance.rules.MaintenanceParts;
 import io.rollcall.server.maintenance.rules.MaintenanceRule;
 import io.rollcall.server.maintenance.rules.Rulebook;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
+import io.rollcall.server.platform.http.reply.Problem;
+import io.rollcall.server.platform.http.reply.ProblemCode;
+import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.registry.selectors.RuleTarget;
 import io.rollcall.server.registry.watch.DeliveryTracker;
 import java.time.Duration;
@@ -21,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -34,11 +40,18 @@ public final class Coordinator implements Executor {
     static final Duration ROUND = Duration.ofSeconds(1);
     private static final Duration LONGEST_DELIVERY = Duration.ofSeconds(10);
 
+    /** Each open request costs a round in each second. Requests that change nothing leave most places to the others. */
+    static final int MOST_OPEN = 256;
+
+    private static final int MOST_OPEN_FOR_READERS = 64;
+
     final MaintenanceParts node;
     final Rulebook rules;
     final RulePolicy policy;
     final NodeSurvey survey;
     final Loop loop;
+
+    private final AtomicInteger open = new AtomicInteger();
 
     /** Has entries only for rules, so the limits of the tables bound it. */
     private final Map<List<RuleTarget>, RuleTimers> timers = new HashMap<>();
@@ -69,24 +82,31 @@ public final class Coordinator implements Executor {
 
     /** Begins or continues a rule. The rounds stop when {@code hasHungUp} returns true. */
     public CompletionStage<MaintenanceDocument> on(MaintenanceRequest request, BooleanSupplier hasHungUp) {
-        return run(() -> new OnOperation(this, request, false), request.timeout(), hasHungUp);
+        return run(() -> new OnOperation(this, request, false), MOST_OPEN, request.timeout(), hasHungUp);
     }
 
     /** Answers what a repeated {@link #on} would, but writes nothing. */
     public CompletionStage<MaintenanceDocument> progress(
             MaintenanceRequest request, Duration timeout, BooleanSupplier hasHungUp) {
-        return run(() -> new OnOperation(this, request, true), timeout, hasHungUp);
+        return run(() -> new OnOperation(this, request, true), MOST_OPEN_FOR_READERS, timeout, hasHungUp);
     }
 
     /** Ends a rule when its instances are back. */
     public CompletionStage<MaintenanceDocument> off(MaintenanceRequest request, BooleanSupplier hasHungUp) {
-        return run(() -> new OffOperation(this, request), request.timeout(), hasHungUp);
+        return run(() -> new OffOperation(this, request), MOST_OPEN, request.timeout(), hasHungUp);
     }
 
     private CompletionStage<MaintenanceDocument> run(
-            Supplier<Operation> operation, Duration timeout, BooleanSupplier hasHungUp) {
+            Supplier<Operation> operation, int mostOpen, Duration timeout, BooleanSupplier hasHungUp) {
+        if (open.getAndUpdate(count -> count < mostOpen ? count + 1 : count) >= mostOpen) {
+            throw new ProblemException(
+                    Problem.overloaded(mostOpen + " maintenance requests already wait at this node"));
+        }
         long deadline = loop.nanos() + timeout.toNanos();
-        return node.cluster().catchUp().thenComposeAsync(missing -> repeat(operation.get(), deadline, hasHungUp), this);
+        return node.cluster()
+                .catchUp()
+                .thenComposeAsync(missing -> repeat(operation.get(), deadline, hasHungUp), this)
+                .whenComplete((answer, failure) -> open.decrementAndGet());
     }
 
     private CompletionStage<MaintenanceDocument> repeat(Operation operation, long deadline, BooleanSupplier hasHungUp) {
@@ -126,6 +146,31 @@ public final class Coordinator implements Executor {
         return targets.stream()
                 .flatMap(target -> rules.active().find(target).stream())
                 .toList();
+    }
+
+    /**
+     * Refuses a request that would replace or end a rule of another login, or one with another reason.
+     *
+     * @param needsReason false if a request without a reason fits each reason
+     */
+    void requireOwn(MaintenanceRequest request, boolean needsReason) {
+        String reason = request.terms().reason();
+        String login = MaintenanceRule.loginOf(request.caller().author());
+        for (MaintenanceRule rule : rules.active().withConditionsOf(request.selector())) {
+            boolean hasOtherLogin = !login.isEmpty() && !rule.login().isEmpty() && !login.equals(rule.login());
+            boolean hasOtherReason = !reason.equals(rule.reason()) && (needsReason || !reason.isEmpty());
+            if ((hasOtherLogin || hasOtherReason) && request.controls(rule.target()) && !request.has(Flag.TAKE_OVER)) {
+                throw new ProblemException(
+                        ProblemCode.FOREIGN_RULE,
+                        (hasOtherLogin ? "another login" : "somebody") + " has set this rule "
+                                + (rule.reason().isEmpty()
+                                        ? "without a reason"
+                                        : "for the reason '" + Excerpt.of(rule.reason(), 120) + "'")
+                                + ", so it stays; "
+                                + (hasOtherLogin ? "ask them" : "if it is yours, give the same --reason")
+                                + ", or add --take-over");
+            }
+        }
     }
 
     Optional<Baseline> baseline(List<MaintenanceRule> rows) {

@@ -41,6 +41,7 @@ public record MaintenanceRequest(
         ALL_NAMESPACES,
         DRY_RUN,
         TAKE_LAST,
+        TAKE_OVER,
         RESUME,
         NO_RESTART,
         FORCE
@@ -53,7 +54,6 @@ public record MaintenanceRequest(
         }
     }
 
-    /** Parses the parameters {@code reason} and {@code for}. */
     boolean has(Flag flag) {
         return flags.contains(flag);
     }

@@ -4,6 +4,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.internal.HostAndPort;
 import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.replication.record.ProcessMatch;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.status.StatusRules;
 import io.rollcall.replication.replica.status.StatusState;
@@ -18,7 +19,9 @@ import io.rollcall.server.registry.view.ProcessAddress;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -90,6 +93,20 @@ record Match(LiveInstance shown, long dirty, boolean isHeld, @Nullable String fa
         return StoredName.of(key());
     }
 
+    /** Changes with the process and its address. Without a known process, each registration changes it. */
+    List<Object> identity() {
+        return shown.process() == ProcessMatch.NO_PROCESS
+                ? List.of(key(), shown.encoded().lastDirtyTimestamp())
+                : List.of(key(), shown.process(), ProcessAddress.of(shown));
+    }
+
+    /** The form in which a {@link Baseline} keeps the process; empty if it is unknown. It is equal at all nodes. */
+    Optional<Integer> processHash() {
+        return shown.process() == ProcessMatch.NO_PROCESS
+                ? Optional.empty()
+                : Optional.of(Objects.hash(key().id(), shown.process()));
+    }
+
     /** Whether the instance can be expected to answer calls. */
     boolean isFit() {
         return fault == null && !isHeld;
@@ -134,6 +151,10 @@ record Match(LiveInstance shown, long dirty, boolean isHeld, @Nullable String fa
     }
 
     private Baseline.Counts counts() {
-        return new Baseline.Counts(isFit() && obstacle == null ? 1 : 0, isFit() && obstacle != null ? 1 : 0, dirty);
+        return new Baseline.Counts(
+                isFit() && obstacle == null ? 1 : 0,
+                isFit() && obstacle != null ? 1 : 0,
+                dirty,
+                processHash().map(Set::of).orElse(null));
     }
 }

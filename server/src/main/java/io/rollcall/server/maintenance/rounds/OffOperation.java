@@ -2,6 +2,7 @@ package io.rollcall.server.maintenance.rounds;
 
 import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.values.ValueEdit;
 import io.rollcall.replication.wire.PeerAnswer;
@@ -9,9 +10,12 @@ import io.rollcall.server.api.http.Refusals;
 import io.rollcall.server.maintenance.documents.MaintenanceDocument;
 import io.rollcall.server.maintenance.documents.MaintenanceDocument.State;
 import io.rollcall.server.maintenance.documents.MaintenanceDocument.Wait;
+import io.rollcall.server.maintenance.documents.RuleDocuments;
 import io.rollcall.server.maintenance.rounds.MaintenanceRequest.Flag;
 import io.rollcall.server.maintenance.rules.Baseline;
 import io.rollcall.server.maintenance.rules.MaintenanceRule;
+import io.rollcall.server.maintenance.rules.Rulebook;
+import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.registry.Change;
@@ -22,20 +26,17 @@ import io.rollcall.server.registry.selectors.RuleTarget;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Waits for the new instances of a rule, sets their weight, ends the rule, and waits for the nodes. */
 final class OffOperation implements Coordinator.Operation {
-    /** For this time after the end of a rule, a request counts as a repetition of the one that ended it. */
-    private static final Duration REPETITION = Duration.ofMinutes(10);
-
     private final Coordinator coordinator;
     private final MaintenanceRequest request;
     private final Registry registry;
@@ -44,6 +45,7 @@ final class OffOperation implements Coordinator.Operation {
     private final Set<InstanceKey> weighted = new HashSet<>();
 
     private boolean hasEndedRule;
+    private boolean hasChangedWeight;
 
     OffOperation(Coordinator coordinator, MaintenanceRequest request) {
         this.coordinator = coordinator;
@@ -107,33 +109,36 @@ final class OffOperation implements Coordinator.Operation {
     }
 
     private Stream<InstanceKey> checkedEntries(Selection selection) {
-        Predicate<CheckState> runs = check ->
-                check.standing() == CheckState.Standing.CHECKED || check.standing() == CheckState.Standing.ELSEWHERE;
         return request.has(Flag.NO_RESTART)
                 ? Stream.empty()
-                : selection.matches().stream()
-                        .map(Match::key)
-                        .filter(key -> registry.check(key).filter(runs).isPresent());
+                : selection.matches().stream().map(Match::key).filter(this::isChecked);
+    }
+
+    private boolean isChecked(InstanceKey key) {
+        return registry.check(key)
+                .filter(check -> check.standing() == CheckState.Standing.CHECKED
+                        || check.standing() == CheckState.Standing.ELSEWHERE)
+                .isPresent();
     }
 
     private CompletionStage<Progress> advance(Set<InstanceKey> passed) {
         Selection selection = select();
         List<MaintenanceRule> rules = openRules(selection);
-        Optional<Progress> waiting = rules.isEmpty() || request.has(Flag.FORCE)
-                ? Optional.empty()
-                : awaitStable(selection, check(selection, rules, passed));
+        coordinator.requireOwn(request, false);
+        ReturnCheck check = rules.isEmpty() || request.has(Flag.FORCE) ? null : check(selection, rules, passed);
         if (request.has(Flag.DRY_RUN)) {
-            return CompletableFuture.completedFuture(waiting.map(Progress::asPreview)
+            return CompletableFuture.completedFuture(Optional.ofNullable(check)
+                    .flatMap(StableTime::preview)
+                    .map(Progress::asPreview)
                     .orElseGet(() -> Progress.of(
                             State.PREVIEW,
                             rules.isEmpty() ? conclude(selection).message() : "the rule would end now",
                             findings(selection.matches().stream()))));
         }
+        Optional<CompletionStage<Progress>> waiting =
+                check == null ? Optional.empty() : new StableTime(coordinator, check).await(this::round);
         if (waiting.isPresent()) {
-            return CompletableFuture.completedFuture(
-                    coordinator.active(selection.targets()).isEmpty()
-                            ? waiting.get().after("the rule has expired, so its instances may get calls")
-                            : waiting.get());
+            return waiting.get();
         }
         ValueEdit weight = request.weight();
         if (weight != null && !selection.matches().stream().map(Match::key).allMatch(weighted::contains)) {
@@ -171,24 +176,6 @@ final class OffOperation implements Coordinator.Operation {
                         coordinator);
     }
 
-    /** A release that crashes soon after its start reports UP first. */
-    private Optional<Progress> awaitStable(Selection selection, ReturnCheck check) {
-        Optional<Progress> unready = check.waiting();
-        Duration left = request.stable();
-        if (!request.has(Flag.DRY_RUN)) {
-            RuleTimers timers = coordinator.timers(selection.targets());
-            if (unready.isPresent()) {
-                timers.noteUnready();
-            } else {
-                left = left.minus(timers.readyFor(
-                        selection.matches().stream().filter(Match::isFit).toList(), coordinator.loop.nanos()));
-            }
-        }
-        return unready.isPresent() || left.toNanos() <= 0
-                ? unready
-                : Optional.of(Progress.waitingForStability(request.stable(), left));
-    }
-
     /** If a rule has no baseline, its time tells the old processes from the new ones. */
     private ReturnCheck check(Selection selection, List<MaintenanceRule> rules, Set<InstanceKey> passed) {
         Baseline baseline = coordinator.baseline(rules).orElse(Baseline.EMPTY);
@@ -203,7 +190,8 @@ final class OffOperation implements Coordinator.Operation {
                 application -> baseline.byApplication().containsKey(application)
                         ? baseline.of(application).newestDirty()
                         : unrecorded,
-                checkedEntries(selection).collect(Collectors.toMap(key -> key, passed::contains)));
+                checkedEntries(selection).collect(Collectors.toMap(key -> key, passed::contains)),
+                this::isChecked);
     }
 
     /** All nodes must have the weight before the rule ends, or a canary would get a full share there. */
@@ -235,6 +223,9 @@ final class OffOperation implements Coordinator.Operation {
                                 request.ignoredNodes()))
                 .thenComposeAsync(
                         report -> {
+                            hasChangedWeight |= selection.matches().stream()
+                                    .anyMatch(match -> !Objects.equals(
+                                            weightOf(match.shown()), weightOf(registry.own(match.key()))));
                             List<String> behind = request.awaited(
                                     report.unfinished(node -> node.state() != PeerAnswer.Watching.State.BEHIND));
                             if (!behind.isEmpty()) {
@@ -249,9 +240,13 @@ final class OffOperation implements Coordinator.Operation {
 
     private Progress conclude(Selection selection) {
         Optional<Baseline> ended = coordinator.baseline(
-                rows().filter(row -> row.isEnd() && coordinator.now() - row.stamp() < REPETITION.toMillis())
+                rows().filter(row -> row.isEnd() && coordinator.now() - row.stamp() < Rulebook.REPETITION.toMillis())
                         .toList());
         boolean hadRule = hasEndedRule || ended.isPresent();
+        Optional<String> elsewhere = hadRule ? Optional.empty() : ruleElsewhere();
+        if (elsewhere.isPresent()) {
+            throw new ProblemException(ProblemCode.PRECONDITION_FAILED, elsewhere.get());
+        }
         if (!hadRule && selection.matches().isEmpty()) {
             throw selection.nothingMatches("no rule has this selector either; see rollcall maintenance ls");
         }
@@ -272,6 +267,17 @@ final class OffOperation implements Coordinator.Operation {
                         start + ", and calls go to "
                                 + Words.counted(selection.matches().size() - out.size(), "matching instance"),
                         out));
+    }
+
+    /** The command may have got its namespace from a variable. A rule for all namespaces shows as an obstacle instead. */
+    private Optional<String> ruleElsewhere() {
+        return coordinator.rules.active().withConditionsOf(request.selector()).stream()
+                .filter(rule -> !rule.target().isEverywhere()
+                        && request.mayRead(new Namespace(rule.target().namespace())))
+                .findFirst()
+                .map(rule -> "no rule in " + request.namespace() + " has this selector; if you mean the one in "
+                        + rule.target().namespace() + ", run "
+                        + RuleDocuments.of(rule, false).offCommand());
     }
 
     private Optional<String> shortfall(Selection selection, Baseline baseline) {
@@ -306,6 +312,7 @@ final class OffOperation implements Coordinator.Operation {
                 selection,
                 request.stable(),
                 List.of(),
+                hasEndedRule || hasChangedWeight,
                 mayKeepWeight ? keptWeight(selection).stream().toList() : List.of());
     }
 

@@ -12,7 +12,6 @@ import io.rollcall.server.maintenance.rounds.MaintenanceRequest.Flag;
 import io.rollcall.server.maintenance.rules.Baseline;
 import io.rollcall.server.maintenance.rules.ClusterRules;
 import io.rollcall.server.maintenance.rules.MaintenanceRule;
-import io.rollcall.server.maintenance.rules.Rulebook;
 import io.rollcall.server.maintenance.rules.TableFullException;
 import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ProblemException;
@@ -24,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -46,6 +46,7 @@ final class OnOperation implements Coordinator.Operation {
     private final Duration delay;
 
     private boolean isFirstRound = true;
+    private boolean hasChanged;
 
     OnOperation(Coordinator coordinator, MaintenanceRequest request, boolean isReadOnly) {
         this.coordinator = coordinator;
@@ -90,6 +91,7 @@ final class OnOperation implements Coordinator.Operation {
             requireRule();
         }
         if (!isReadOnly) {
+            coordinator.requireOwn(request, true);
             Selection selection = select();
             if (coordinator.active(targets).isEmpty() && selection.matches().isEmpty()) {
                 requireAnnounced(selection);
@@ -153,6 +155,7 @@ final class OnOperation implements Coordinator.Operation {
         if (!lastOf.isEmpty()) {
             throw lastInstance(lastOf, "nothing was changed");
         }
+        hasChanged |= !absent.isEmpty() || changesTerms(recorded, baseline);
         begin(baseline);
         if (isFirstRound || !absent.isEmpty()) {
             coordinator.audit(
@@ -168,20 +171,25 @@ final class OnOperation implements Coordinator.Operation {
         }
     }
 
+    /** A repetition also records the running processes as old, which changes nothing that a user has asked for. */
+    private boolean changesTerms(Baseline recorded, Baseline next) {
+        return request.terms().length() != null
+                || request.selector()
+                        .application()
+                        .filter(app ->
+                                recorded.of(app).expected() != next.of(app).expected())
+                        .isPresent()
+                || coordinator.active(targets).stream()
+                        .anyMatch(rule -> rule.until() != MaintenanceRule.FOREVER
+                                || !rule.reason().equals(request.terms().reason())
+                                || !rule.login()
+                                        .equals(MaintenanceRule.loginOf(
+                                                request.caller().author())));
+    }
+
     private void begin(Baseline baseline) {
-        String reason = request.terms().reason().isEmpty()
-                ? coordinator.active(targets).stream()
-                        .map(MaintenanceRule::reason)
-                        .findFirst()
-                        .orElse("")
-                : request.terms().reason();
         try {
-            coordinator.rules.begin(
-                    targets,
-                    new Rulebook.Terms(reason, request.terms().length()),
-                    request.caller().author(),
-                    baseline,
-                    coordinator.now());
+            coordinator.rules.begin(targets, request.terms(), request.caller().author(), baseline, coordinator.now());
         } catch (TableFullException full) {
             throw new ProblemException(
                     ProblemCode.NO_MAINTENANCE,
@@ -256,7 +264,7 @@ final class OnOperation implements Coordinator.Operation {
         long start = coordinator.now() - delay.toMillis();
         TargetIndex released = coordinator.rules.endedAfter(start);
         return withoutSurvivor(
-                selection, each -> each.lastUpdatedMillis() > start || released.matches(each.key(), each.encoded()));
+                selection, each -> each.steadySinceMillis() > start || released.matches(each.key(), each.encoded()));
     }
 
     private static Progress waitingForWatchers(List<String> nodes) {
@@ -301,13 +309,18 @@ final class OnOperation implements Coordinator.Operation {
                 .findFirst()
                 .map(first -> "the rule leaves out " + Words.counted(leftOut.size(), "instance") + ": "
                         + first.describe(request))
-                .or(request::unseenNamespaces)
+                .or(this::unseenNamespaces)
                 .map(cause -> Progress.of(State.INCOMPLETE, cause, leftOut))
                 .orElseGet(() -> Progress.of(
                         State.DONE,
                         "the rule covers " + Words.counted(selection.matches().size(), "instance")
                                 + ", and it is safe to go on",
                         List.of()));
+    }
+
+    /** A rule for a whole host precedes its stop, which ends the instances of all namespaces. */
+    private Optional<String> unseenNamespaces() {
+        return request.selector().isWholeHost() ? request.limitOfLogin() : request.unseenNamespaces();
     }
 
     private List<String> withoutSurvivor(Selection selection, Predicate<LiveInstance> isDoubtful) {
@@ -339,7 +352,8 @@ final class OnOperation implements Coordinator.Operation {
                 .filter(rule -> !targets.contains(rule.target()))
                 .filter(rule -> coordinator.rules.baseline(rule).orElse(Baseline.EMPTY).applications().stream()
                         .map(request::name)
-                        .anyMatch(lastOf::contains))
+                        .anyMatch(name -> lastOf.stream()
+                                .anyMatch(lost -> lost.equals(name) || lost.startsWith(name + Selection.AT))))
                 .findFirst()
                 .map(rule -> "first finish another maintenance with "
                         + RuleDocuments.of(rule, false).offCommand())
@@ -355,14 +369,12 @@ final class OnOperation implements Coordinator.Operation {
         Selection selection = select();
         List<String> warnings =
                 new ArrayList<>(coordinator.policy.warnings(request.selector().host(), request.terms()));
-        // With --all-namespaces, the result itself names this limit.
-        if (request.has(Flag.ALL_NAMESPACES)
-                ? last.state() == State.PREVIEW
-                : request.selector().isWholeHost()) {
-            request.limitOfLogin().ifPresent(warnings::add);
+        // The final result itself names this limit.
+        if (last.state() == State.PREVIEW) {
+            unseenNamespaces().ifPresent(warnings::add);
         }
         selection.unknownKeys().forEach(warnings::add);
         selection.unknownHost().ifPresent(warnings::add);
-        return last.document(selection, delay, selection.lastOf(recorded()), warnings);
+        return last.document(selection, delay, selection.lastOf(recorded()), hasChanged, warnings);
     }
 }

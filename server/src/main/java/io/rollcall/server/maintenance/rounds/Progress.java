@@ -42,6 +42,15 @@ record Progress(
         }
     }
 
+    /** Many requests may wait at once, so each keeps only the findings that its answer shows. */
+    Progress {
+        findings = findings.stream().limit(mostRows(state)).toList();
+    }
+
+    private static int mostRows(State state) {
+        return state == State.WAITING ? 100 : Inventory.MAX_LISTED;
+    }
+
     static Progress of(State state, String message, List<Finding> findings) {
         return new Progress(state, message, null, null, List.of(), findings);
     }
@@ -86,7 +95,8 @@ record Progress(
         return new Progress(State.PREVIEW, "the command would be " + message, waitsFor, delayLeft, nodes, findings);
     }
 
-    MaintenanceDocument document(Selection selection, Duration delay, List<String> lastOf, List<String> warnings) {
+    MaintenanceDocument document(
+            Selection selection, Duration delay, List<String> lastOf, boolean changed, List<String> warnings) {
         Inventory inventory = new Inventory(selection.node().reader());
         Set<InstanceKey> found =
                 findings.stream().map(each -> each.instance.key()).collect(Collectors.toSet());
@@ -97,10 +107,11 @@ record Progress(
                         selection.matches().stream()
                                 .filter(each -> !found.contains(each.key()))
                                 .map(each -> new MaintenanceDocument.Row(inventory.describe(each.shown()), null)))
-                .limit(Inventory.MAX_LISTED)
+                .limit(mostRows(state))
                 .toList();
         return new MaintenanceDocument(
                 state.name(),
+                changed,
                 message,
                 waitsFor == null ? null : waitsFor.name(),
                 delayLeft == null

@@ -1,6 +1,7 @@
 package io.rollcall.server.maintenance.rounds;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.values.Overlay;
 import io.rollcall.server.maintenance.documents.MaintenanceDocument.Wait;
 import io.rollcall.server.maintenance.rounds.MaintenanceRequest.Flag;
@@ -13,18 +14,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether the instances of a rule are ready for calls.
  *
- * @param oldUntil the newest lastDirtyTimestamp of each application's old processes
- * @param checks whether each entry with a health check has passed it since the command began
+ * @param oldUntil the newest lastDirtyTimestamp of each application's old processes, for those that name no process
+ * @param checks whether each entry with a health check has passed it since the command began; empty if no restart is needed
  */
 record ReturnCheck(
-        Selection selection, Baseline baseline, ToLongFunction<StoredName> oldUntil, Map<InstanceKey, Boolean> checks) {
+        Selection selection,
+        Baseline baseline,
+        ToLongFunction<StoredName> oldUntil,
+        Map<InstanceKey, Boolean> checks,
+        Predicate<InstanceKey> isChecked) {
 
     /** Returns what the end of the rule still waits for. */
     Optional<Progress> waiting() {
@@ -75,6 +82,14 @@ record ReturnCheck(
                 : waiting(Words.counted(harmful, "instance") + " that must not get calls yet", unready);
     }
 
+    /** The ready instances that can give a sign of life. An entry without a health check cannot. */
+    Stream<LiveInstance> watched() {
+        return selection.matches().stream()
+                .filter(match -> whyNotReady(match, Set.of()) == null)
+                .map(Match::shown)
+                .filter(each -> !each.kind().isPersistent() || isChecked.test(each.key()));
+    }
+
     private static Optional<Progress> waiting(String subject, List<Progress.Finding> unready) {
         String advice = unready.isEmpty() ? "; if no more will register, add --force" : "";
         return Optional.of(Progress.waiting(Wait.INSTANCES, subject + advice, List.of(), unready));
@@ -103,6 +118,10 @@ record ReturnCheck(
     }
 
     private boolean isNew(Match match) {
-        return match.dirty() > oldUntil.applyAsLong(match.application());
+        Baseline.Counts recorded = baseline.byApplication().get(match.application());
+        Set<Integer> old = recorded == null ? null : recorded.processes();
+        return match.processHash()
+                .map(process -> old == null ? null : !old.contains(process))
+                .orElseGet(() -> match.dirty() > oldUntil.applyAsLong(match.application()));
     }
 }

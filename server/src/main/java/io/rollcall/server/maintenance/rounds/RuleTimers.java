@@ -1,5 +1,6 @@
 package io.rollcall.server.maintenance.rounds;
 
+import io.rollcall.client.model.InstanceKey;
 import io.rollcall.server.registry.selectors.RuleTarget;
 import java.time.Duration;
 import java.util.HashMap;
@@ -32,6 +33,9 @@ final class RuleTimers {
     private @Nullable Integer readyProcesses;
 
     private long readySince;
+
+    /** For each of these processes, the latest time at or after which it has given a sign of life. */
+    private final Map<InstanceKey, Long> aliveAt = new HashMap<>();
 
     /** The waits of {@code on} after the nodes have confirmed the rule. */
     static final class Countdown {
@@ -74,17 +78,23 @@ final class RuleTimers {
         return Duration.ofNanos(now - offStart);
     }
 
-    /** Returns how long the present {@code off} has seen exactly these processes ready. */
-    Duration readyFor(List<Match> ready, long now) {
-        Integer processes = ready.stream()
-                .map(match -> List.of(match.key(), match.shown().encoded().lastDirtyTimestamp()))
-                .toList()
-                .hashCode();
+    /** Returns since when the present {@code off} has seen exactly these processes ready. */
+    long readySince(List<Match> ready, long now) {
+        Integer processes = ready.stream().map(Match::identity).toList().hashCode();
         if (!processes.equals(readyProcesses)) {
             readyProcesses = processes;
             readySince = now;
+            aliveAt.clear();
         }
-        return Duration.ofNanos(Math.min(now - readySince, offRunsFor(now).toNanos()));
+        return now - Math.min(now - readySince, offRunsFor(now).toNanos());
+    }
+
+    void noteAlive(InstanceKey key, long since) {
+        aliveAt.merge(key, since, (known, told) -> told - known > 0 ? told : known);
+    }
+
+    boolean isAliveSince(InstanceKey key, long time) {
+        return aliveAt.getOrDefault(key, time - 1) - time >= 0;
     }
 
     void noteUnready() {

@@ -5,6 +5,7 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.liveness.Survivors;
 import io.rollcall.server.maintenance.hosts.HostSearch;
 import io.rollcall.server.maintenance.hosts.Inventory;
 import io.rollcall.server.maintenance.rules.ActiveRules;
@@ -17,13 +18,13 @@ import io.rollcall.server.platform.http.reply.ProblemException;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.compose.Origin;
 import io.rollcall.server.registry.read.CallerList;
-import io.rollcall.server.registry.read.RegistryReader;
 import io.rollcall.server.registry.selectors.InstanceSelector;
 import io.rollcall.server.registry.selectors.RuleTarget;
 import io.rollcall.server.registry.selectors.TargetIndex;
 import io.rollcall.server.registry.view.ProcessAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +37,8 @@ import java.util.stream.Stream;
 
 /** The instances that the rules of a request cover at one moment, and those around them. */
 record Selection(MaintenanceParts node, MaintenanceRequest request, List<RuleTarget> targets, List<Match> matches) {
+    /** Joins an application and one of its virtual addresses in {@link #lastOf}. */
+    static final String AT = " at the virtual address ";
 
     static Selection of(MaintenanceParts node, MaintenanceRequest request, List<RuleTarget> targets) {
         TargetIndex index = new TargetIndex(targets);
@@ -103,31 +106,33 @@ record Selection(MaintenanceParts node, MaintenanceRequest request, List<RuleTar
         return matches.stream().map(Match::key).collect(Collectors.toSet());
     }
 
-    /** Returns the applications from which the rules take a living instance, and that have no survivor. */
+    /** Returns the applications and virtual addresses from which the rules take the last living instance. */
     List<String> lastOf(Baseline baseline) {
         return lastOf(baseline, any -> false);
     }
 
     /** The same if some living instances do not count as survivors. */
     List<String> lastOf(Baseline baseline, Predicate<LiveInstance> isDoubtful) {
-        RegistryReader reader = node.reader();
-        Set<InstanceKey> taken = keys();
-        return matches.stream()
+        Set<InstanceKey> keys = keys();
+        Map<StoredName, List<LiveInstance>> taken = matches.stream()
                 // Two racing rules can cover the same instance, and each is then the obstacle for the other.
                 .filter(match -> match.isFit()
                         && (match.obstacle() == null
                                 || baseline.of(match.application()).expected() > 0))
-                .map(Match::application)
-                .distinct()
-                .filter(application -> reader.joinedCensus(application).living() == 0
-                        && !node.core()
-                                .pods()
-                                .roster(application)
-                                .hasSurvivor(other -> !taken.contains(other.key())
-                                        && reader.holds().liveness(other).isLiving()
-                                        && !isDoubtful.test(other)))
+                .collect(Collectors.groupingBy(
+                        Match::application, LinkedHashMap::new, Collectors.mapping(Match::shown, Collectors.toList())));
+        return taken.entrySet().stream()
+                .flatMap(each -> new Survivors(
+                                node.core(),
+                                other -> !keys.contains(other.key()) && !isDoubtful.test(other),
+                                node.config().fallbacks().joined(each.getKey().namespace()))
+                                .lossBy(each.getKey(), each.getValue())
+                                .map(loss -> request.name(each.getKey())
+                                        + loss.virtualAddress()
+                                                .map(name -> AT + Excerpt.of(name))
+                                                .orElse(""))
+                                .stream())
                 .limit(Inventory.MAX_LISTED)
-                .map(request::name)
                 .toList();
     }
 

@@ -53,6 +53,14 @@ public final class ActiveRules {
         return all().stream().filter(rule -> rule.target().isWholeHost()).toList();
     }
 
+    /** The rules with these conditions, in any namespace. */
+    public List<MaintenanceRule> withConditionsOf(RuleTarget target) {
+        return rules.values().stream()
+                .filter(rule -> rule.target().conditions().equals(target.conditions()))
+                .sorted(ORDER)
+                .toList();
+    }
+
     public Optional<MaintenanceRule> find(RuleTarget target) {
         return Optional.ofNullable(rules.get(target));
     }

@@ -2,6 +2,7 @@ package io.rollcall.server.maintenance.rules;
 
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.cluster.Peers;
+import io.rollcall.server.liveness.crashes.SignsOfLife;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.registry.Registry;
@@ -18,6 +19,7 @@ public record MaintenanceParts(
         ClusterRules cluster,
         Supplier<Peers> peerSource,
         DeliveryTracker deliveries,
+        SignsOfLife signs,
         Config config,
         Environment environment) {
 

@@ -9,6 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +45,8 @@ public record MaintenanceRule(
     /** The same for each application of its baseline. */
     private static final int APPLICATION_BYTES = 60;
 
+    private static final int PROCESS_BYTES = 32;
+
     private static final int HOST_WORDS = 6;
 
     /**
@@ -70,6 +74,25 @@ public record MaintenanceRule(
         return notes == null ? RuleTable.HOSTS : RuleTable.MAINTENANCE;
     }
 
+    /** The login that has set the rule; empty if the node had no logins. */
+    public String login() {
+        return loginOf(author);
+    }
+
+    /** Omits the address from an author, because the jobs of one pipeline may run on different machines. */
+    public static String loginOf(String author) {
+        return author.substring(0, Math.max(0, author.lastIndexOf(" at ")));
+    }
+
+    /** Whether only a command ends the rule, and it is no standby. A standby is selected by metadata, such as a colour. */
+    public boolean mayBeForgotten() {
+        Set<String> names = target.conditions().keySet();
+        boolean isStandby = names.stream().anyMatch(name -> name.startsWith(RuleTarget.METADATA))
+                && !names.contains(RuleTarget.HOST)
+                && !names.contains(RuleTarget.ID);
+        return until == FOREVER && !isStandby;
+    }
+
     public boolean isEnd() {
         return until <= stamp;
     }
@@ -84,7 +107,8 @@ public record MaintenanceRule(
 
     long bytes() {
         long applications = notes == null ? 0 : notes.baseline.byApplication().size();
-        return BYTES + APPLICATION_BYTES * applications + 2L * line().length();
+        long processes = notes == null ? 0 : notes.baseline.processCount();
+        return BYTES + APPLICATION_BYTES * applications + PROCESS_BYTES * processes + 2L * line().length();
     }
 
     long hash() {
@@ -103,6 +127,7 @@ public record MaintenanceRule(
         if (notes != null) {
             words.add(notes.baseline.text());
             words.add(notes.unusedSince);
+            notes.baseline.processesText().ifPresent(words::add);
         }
         words.addAll(laterWords);
         return EncodedWords.join(words.stream());
@@ -116,13 +141,15 @@ public record MaintenanceRule(
         if (words.size() < known || !(words.get(1).equals(RuleTarget.ALL) || Namespace.isName(words.get(1)))) {
             throw new IllegalArgumentException("a line is no rule");
         }
+        Optional<String> processes =
+                words.stream().skip(known).findFirst().filter(word -> !isHost && word.startsWith(Baseline.PROCESSES));
         return new MaintenanceRule(
                 isHost ? new RuleTarget(words.get(0), words.get(1)) : RuleTarget.parse(words.get(0), words.get(1)),
                 Long.parseLong(words.get(2)),
                 Long.parseLong(words.get(3)),
                 words.get(4),
                 words.get(5),
-                isHost ? null : new Notes(Baseline.parse(words.get(6)), Long.parseLong(words.get(7))),
-                words.subList(known, words.size()));
+                isHost ? null : new Notes(Baseline.parse(words.get(6), processes), Long.parseLong(words.get(7))),
+                words.subList(known + (processes.isPresent() ? 1 : 0), words.size()));
     }
 }

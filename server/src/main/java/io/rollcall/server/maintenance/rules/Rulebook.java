@@ -24,12 +24,17 @@ public final class Rulebook {
     /** A whole table must fit into one message between peers. Its text has less than half of this size. */
     private static final long MAX_BYTES = 8 << 20;
 
-    private static final int HEAP_PART = 100;
+    /** With a heap of 128 MiB, one namespace then has room for the ends of 6,000 hosts. */
+    private static final int HEAP_PART = 20;
+
+    /** For this time after the end of a rule, a request counts as a repetition of the one that ended it. */
+    public static final Duration REPETITION = Duration.ofMinutes(10);
 
     /** The part of each limit that a write may fill. Known targets have a reserve, so a full table refuses only new ones. */
     private static final int KNOWN_PERCENT = 125;
 
     private static final int NEW_PERCENT = 100;
+    private static final int NEARLY_FULL_PERCENT = 80;
     private static final int UNKNOWN_END_PERCENT = 50;
 
     private static final Duration UNUSED_KEPT = Duration.ofDays(7);
@@ -109,16 +114,36 @@ public final class Rulebook {
         boolean isKnown =
                 targets.stream().allMatch(target -> rows(RuleTable.of(target)).get(target) != null);
         for (RuleTable table : RuleTable.values()) {
-            Optional<String> full = rows(table)
-                    .exceededBy(
-                            written.stream().filter(row -> row.table() == table).toList(),
-                            isKnown ? KNOWN_PERCENT : NEW_PERCENT);
+            List<MaintenanceRule> added =
+                    written.stream().filter(row -> row.table() == table).toList();
+            int percent = isKnown ? KNOWN_PERCENT : NEW_PERCENT;
+            if (table == RuleTable.MAINTENANCE
+                    && others.exceededBy(added, percent).isPresent()) {
+                dropBaselines(row -> !row.isActive(now) && !targets.contains(row.target()));
+            }
+            Optional<String> full = rows(table).exceededBy(added, percent);
             if (full.isPresent()) {
                 throw new TableFullException(table, full.get());
             }
         }
         merge(written, now);
         return written;
+    }
+
+    /** Each node writes the same row for this, and any later write of an operator wins against it. */
+    private void dropBaselines(Predicate<MaintenanceRule> isUnneeded) {
+        others.stream()
+                .filter(row -> isUnneeded.test(row) && baseline(row).isPresent())
+                .toList()
+                .forEach(row -> others.merge(row.with(row.stamp() + 1, new MaintenanceRule.Notes(Baseline.EMPTY, 0))));
+    }
+
+    /** Names the owners, such as "namespace dev", whose rules nearly fill their part of a table. */
+    public synchronized List<String> nearlyFull(Predicate<RuleTarget> isVisible) {
+        return Stream.of(hosts, others)
+                .flatMap(rows -> rows.filledBeyond(NEARLY_FULL_PERCENT, isVisible))
+                .distinct()
+                .toList();
     }
 
     /** Ends rules, and returns the rows that say so. Such an end has no baseline. */
@@ -165,7 +190,8 @@ public final class Rulebook {
 
     /**
      * Ends the rows that have been unused for seven days: rules for an id that no instance has, and baselines of hosts
-     * without a rule. The row itself keeps the start of that time, so restarts do not reset it. Call it only while this
+     * without a rule. The row itself keeps the start of that time, so restarts do not reset it. Also drops the baselines
+     * that no repetition needs any more. Call it only while this
      * node reaches all peers.
      */
     public synchronized void endUnused(Predicate<InstanceKey> isRegistered, long now) {
@@ -184,6 +210,7 @@ public final class Rulebook {
                         .with(now, new MaintenanceRule.Notes(Baseline.EMPTY, 0)));
             }
         }
+        dropBaselines(row -> row.isEnd() && now - row.stamp() >= REPETITION.toMillis());
         refresh(now);
     }
 

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -94,6 +95,15 @@ final class TableRows {
                                 > more.getKey().bytes * percent / 100)
                 .map(more -> more.getKey().owner)
                 .findFirst();
+    }
+
+    /** Names the owners of the limits of which more than {@code percent} is used, among those of the wanted rows. */
+    Stream<String> filledBeyond(int percent, Predicate<RuleTarget> isWanted) {
+        return rows.keySet().stream()
+                .filter(isWanted)
+                .flatMap(target -> limits(target).stream())
+                .filter(limit -> usedBytes.getOrDefault(limit, 0L) > limit.bytes * percent / 100)
+                .map(Limit::owner);
     }
 
     long checksum() {

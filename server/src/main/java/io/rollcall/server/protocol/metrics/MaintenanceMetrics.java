@@ -1,8 +1,8 @@
 package io.rollcall.server.protocol.metrics;
 
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.server.maintenance.Maintenance;
 import io.rollcall.server.maintenance.rules.MaintenanceRule;
-import io.rollcall.server.maintenance.rules.Rulebook;
 import io.rollcall.server.platform.measurement.Metric;
 import io.rollcall.server.platform.measurement.MetricGroup;
 import io.rollcall.server.platform.measurement.MetricPage;
@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Exports the maintenance rules. */
-record MaintenanceMetrics(Rulebook drains) implements MetricGroup {
+record MaintenanceMetrics(Maintenance maintenance) implements MetricGroup {
     private static final int MOST_DRAINS = 1_000;
 
     @Override
@@ -25,7 +25,7 @@ record MaintenanceMetrics(Rulebook drains) implements MetricGroup {
                         + "; the namespace * stands for all",
                 "registry_namespace",
                 "host");
-        drains.active().ofWholeHosts().stream()
+        maintenance.rules().active().ofWholeHosts().stream()
                 .map(MaintenanceRule::target)
                 .filter(isShown)
                 .limit(MOST_DRAINS)
@@ -35,10 +35,23 @@ record MaintenanceMetrics(Rulebook drains) implements MetricGroup {
                 "registry_maintenance_rules",
                 "Maintenance rules that apply now; the namespace * stands for all",
                 "registry_namespace");
-        drains.active().all().stream()
+        maintenance.rules().active().all().stream()
                 .map(MaintenanceRule::target)
                 .filter(isShown)
                 .collect(Collectors.groupingBy(RuleTarget::namespace, TreeMap::new, Collectors.counting()))
                 .forEach((namespace, count) -> rules.add(count, namespace));
+
+        Metric age = page.gauge(
+                "registry_maintenance_age_seconds",
+                "Age of the oldest rule that covers an instance and has no time limit, apart from blue-green standbys",
+                "registry_namespace");
+        maintenance.ages().entrySet().stream()
+                .filter(each -> isShown.test(each.getKey()))
+                .collect(Collectors.toMap(
+                        each -> each.getKey().namespace(),
+                        each -> each.getValue().toSeconds(),
+                        Math::max,
+                        TreeMap::new))
+                .forEach((namespace, seconds) -> age.add(seconds, namespace));
     }
 }

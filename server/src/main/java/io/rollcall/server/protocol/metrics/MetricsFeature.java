@@ -20,7 +20,7 @@ public final class MetricsFeature implements Feature {
                 new NodeMetrics(node),
                 new InstanceMetrics(core.entries(), node.reader()),
                 new VerdictMetrics(node.outages().verdicts(), node.reader()),
-                new MaintenanceMetrics(node.maintenance().rules()),
+                new MaintenanceMetrics(node.maintenance()),
                 new LeaseMetrics(core.replica()),
                 new ConflictMetrics(core.replica().counters()),
                 new WatchMetrics(core.watches(), node.standing()),

@@ -6,7 +6,6 @@ import io.rollcall.server.registry.compose.Termination;
 import io.rollcall.server.registry.holds.Census;
 import io.rollcall.server.registry.holds.Holds;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -22,15 +21,10 @@ public record Roster(List<LiveInstance> registered, List<LiveInstance> pods, int
     }
 
     /** The pods that can replace a drained instance. A terminating one cannot, even while it serves. */
-    public int readyPods() {
-        return (int) pods.stream()
+    public List<LiveInstance> ready() {
+        return pods.stream()
                 .filter(pod -> pod.status() == InstanceStatus.UP && !Termination.isMarked(pod))
-                .count();
-    }
-
-    /** Whether a ready pod, or a registered instance that passes the test, would still get calls after a drain. */
-    public boolean hasSurvivor(Predicate<LiveInstance> survives) {
-        return readyPods() > 0 || registered.stream().anyMatch(survives);
+                .toList();
     }
 
     public Census census(Holds holds) {

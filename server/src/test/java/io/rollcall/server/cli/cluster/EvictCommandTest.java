@@ -11,6 +11,7 @@ import io.rollcall.server.CommandRun;
 import io.rollcall.server.cli.HeldFleet;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.node.VirtualCluster;
+import io.rollcall.server.node.VirtualNode;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.server.platform.logging.CapturedLog;
@@ -257,6 +258,19 @@ class EvictCommandTest {
 
         assertThat(listed("CART")).startsWith(1, 1);
         assertThat(run("ops", "evict").expect(1).err()).contains("the last instances of CART in public");
+    }
+
+    @Test
+    void held_instances_go_at_once_after_a_crash_of_all_nodes() {
+        fleet.addDead("c", "SHOP", 6);
+        fleet.pass(30);
+        cluster.members().forEach(VirtualNode::kill);
+        cluster.start();
+        fleet.pass(3);
+
+        assertThat(run("ops", "evict").expect(0).out()).contains("Removed 6 instances.");
+        fleet.pass(2);
+        assertThat(listed("SHOP")).containsOnly(1);
     }
 
     @Test

@@ -7,8 +7,10 @@ import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.Eventually;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -129,6 +131,30 @@ class MaintenanceCommandTest {
 
         maintenance("off shop --where color=green --force").expect(0);
         assertThat(run("maintenance ls --json").json().path("rules")).isEmpty();
+    }
+
+    @Test
+    void the_json_says_whether_the_command_has_changed_anything() {
+        String on = "on shop 1 --delay 0s --reason a";
+        String off = "off shop 1 --no-restart";
+
+        assertThat(Stream.of(on, on, on + "b --take-over", off, off, off + " --weight 2", off + " --weight 2"))
+                .extracting(line -> maintenance(line + " --json")
+                        .expect(0)
+                        .json()
+                        .path("changed")
+                        .asBoolean())
+                .containsExactly(true, false, true, true, false, true, false);
+    }
+
+    @Test
+    void suggestions_name_the_namespace_although_a_variable_names_another() {
+        maintenance("on shop 1 --delay 0s").expect(0);
+        Map<String, String> variables = Map.of("ROLLCALL_NAMESPACE", "dev", "ROLLCALL_AT", node.url());
+
+        CommandRun.of(variables, "maintenance", "off", "shop", "1")
+                .expectFailure(1, "run rollcall maintenance off SHOP 1 --namespace public");
+        assertThat(maintenance("on shop 1 --delay 0s --namespace public").out()).contains(" --namespace public");
     }
 
     @Test

@@ -79,6 +79,26 @@ class RepeatedRequestTest {
     }
 
     @Test
+    void the_result_is_changed_if_any_request_has_changed_something() {
+        script(
+                answer(429, "'state':'WAITING','changed':true,'message':''"),
+                answer(200, "'state':'DONE','changed':false,'message':''"));
+
+        assertThat(run("on shop --json").json().path("changed").asBoolean()).isTrue();
+        assertThat(run("on shop --json").json().path("changed").asBoolean()).isFalse();
+    }
+
+    @Test
+    void the_command_waits_for_ten_minutes_for_room_at_a_busy_node() {
+        secondsPerPause = 60;
+        script(answer(503, "'code':'OVERLOADED','detail':'many wait'"));
+
+        run("on shop").expect(2);
+
+        assertThat(Duration.ofNanos(nanos.get())).hasMinutes(10);
+    }
+
+    @Test
     void a_long_delay_lengthens_the_default_wait() {
         secondsPerPause = 300;
         script(DELAY);

@@ -23,9 +23,16 @@ import java.util.stream.Stream;
 
 /** Registers instances, and runs requests without HTTP, so that only the node's own waits move the clock. */
 final class Deployments {
+    /** The lease of a process that no test renews. */
+    static final LeaseTerms KILLED = new LeaseTerms(30, 89);
+
     private final VirtualTime time;
 
-    Deployments(VirtualTime time) {
+    /** Runs all the time while {@code off} waits. */
+    private final Runnable renewals;
+
+    Deployments(VirtualTime time, Runnable renewals) {
+        this.renewals = renewals;
         this.time = time;
     }
 
@@ -45,7 +52,12 @@ final class Deployments {
     /** Runs a line such as "on app=orders host=web-1". Returns the state or the problem's code, with all texts. */
     String run(LocalNode at, String line) {
         CompletableFuture<String> answer = start(at, line, () -> false);
-        time.passUntil(answer::isDone);
+        time.passUntil(() -> {
+            if (line.startsWith("off ")) {
+                renewals.run();
+            }
+            return answer.isDone();
+        });
         return answer.join();
     }
 
@@ -75,6 +87,13 @@ final class Deployments {
                         .map(row -> "\n" + row.instance().id() + " " + row.problem())
                         .collect(Collectors.joining())
                 + answer.warnings().stream().map(warning -> "\n" + warning).collect(Collectors.joining());
+    }
+
+    /** Renews the instances of a home, except those that stand for killed processes. */
+    static void renewAll(LocalNode at) {
+        at.replica.leases().ownInstances().stream()
+                .filter(key -> at.stored(key).lease().duration().toSeconds() != KILLED.durationSeconds())
+                .forEach(at::renew);
     }
 
     /** The ids of ORDERS that get calls. */

@@ -35,7 +35,7 @@ class MaintenanceInClusterTest {
 
     MaintenanceInClusterTest(@TempDir Path folder) {
         cluster = new VirtualCluster(folder, 3).set("maintenance.delay=30s").start();
-        deployments = new Deployments(cluster.time);
+        deployments = new Deployments(cluster.time, () -> Deployments.renewAll(cluster.node("b")));
         start(1);
         start(2);
     }

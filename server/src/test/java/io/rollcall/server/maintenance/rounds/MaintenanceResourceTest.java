@@ -29,7 +29,7 @@ class MaintenanceResourceTest {
     private static final String ON = RULES + "/on?take-last=true&wait=0s&";
 
     private static void register(LocalNode node, String... apps) {
-        Stream.of(apps).forEach(app -> node.register(new Deployments(node.time).process(app, "1", 1)));
+        Stream.of(apps).forEach(app -> node.register(new Deployments(node.time, () -> {}).process(app, "1", 1)));
     }
 
     private static HttpAnswer as(String login, LocalNode node, String method, String path) {
@@ -43,7 +43,10 @@ class MaintenanceResourceTest {
             assertThat(node.post(ON + "app=orders&reason=v2", "").expect(429).header("Retry-After"))
                     .isEqualTo("1");
             node.pass(Duration.ofSeconds(69));
-            assertThat(node.post(ON + "app=orders", "").expect(429).json().path("secondsLeft"))
+            assertThat(node.post(ON + "app=orders&reason=v2", "")
+                            .expect(429)
+                            .json()
+                            .path("secondsLeft"))
                     .hasToString("1");
             node.get(ON + "app=orders").expect(429);
             node.pass(Duration.ofSeconds(1));
@@ -66,7 +69,7 @@ class MaintenanceResourceTest {
                             "GET /api/v1/watch HTTP/1.1\r\nRollcall-Confirms: true\r\nHost: localhost\r\nAccept: text/event-stream\r\n\r\n"
                                     .getBytes(StandardCharsets.US_ASCII));
             Eventually.until(() -> node.watches.watchers() == 1);
-            Deployments deployments = new Deployments(node.time);
+            Deployments deployments = new Deployments(node.time, () -> {});
 
             assertThat(deployments.run(node, "on app=orders take-last delay=0s"))
                     .startsWith("WATCHERS");

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
-import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.Port;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.maintenance.rules.Baseline;
 import io.rollcall.server.maintenance.rules.Rulebook;
 import io.rollcall.server.maintenance.rules.TableFullException;
@@ -32,7 +32,7 @@ class MaintenanceTest {
     @AutoClose
     private final LocalNode node = new LocalNode("maintenance.delay=3s", "fallback=public=+pods", "nacos.port=0");
 
-    private final Deployments deployments = new Deployments(node.time);
+    private final Deployments deployments = new Deployments(node.time, () -> Deployments.renewAll(node));
     private final InstanceKey first = start("ORDERS", "1", 1);
     private final InstanceKey second = start("ORDERS", "2", 2);
 
@@ -65,7 +65,7 @@ class MaintenanceTest {
                 "on app=orders host=web-2",
                 "LAST_INSTANCE",
                 "nothing was changed",
-                "maintenance off ORDERS --host web-1, or add --take-last");
+                "maintenance off ORDERS --host web-1 --namespace public, or add --take-last");
         start("ORDERS", "1", 1);
         assertThat(up(node)).containsExactly("2");
         expect("off where=host=WEB-1. app=Orders", "DONE");
@@ -74,7 +74,7 @@ class MaintenanceTest {
 
     @Test
     void the_registration_of_a_killed_process_counts_neither_alone_nor_beside_a_new_id() {
-        node.register(deployments.process("ORDERS", "1", 1).withLease(new LeaseTerms(30, 90)));
+        node.register(deployments.process("ORDERS", "1", 1).withLease(Deployments.KILLED));
         expect("on" + FIRST, "DONE");
         node.put("/eureka/apps/ORDERS/1/metadata?note=x").expect(200);
         expect("off" + FIRST, "INSTANCES", "1 has not restarted");
@@ -101,7 +101,7 @@ class MaintenanceTest {
         expect("off wait=9s" + FIRST, "INSTANCES", "stay ready");
 
         assertThat(up(node)).containsExactly("2");
-        expect("off wait=1s" + FIRST, "DONE");
+        expect("off wait=2s" + FIRST, "DONE");
     }
 
     @Test
@@ -246,7 +246,7 @@ class MaintenanceTest {
         startGreen("STOCK", "standby", 1);
         expect("on app=stock where=color=green", "DONE");
         expect("on host=web-1", "DONE");
-        expect("on host=web-1 reason=again", "DONE");
+        expect("on host=web-1 reason=again take-over", "DONE");
         node.cancel(stock);
         start("ORDERS", "1", 1);
         startGreen("STOCK", "standby", 1);
@@ -351,7 +351,8 @@ class MaintenanceTest {
 
     @Test
     void joined_instances_survive_but_no_rule_covers_them() {
-        startGreen("PODS/ORDERS", "pod", 9);
+        node.register(new Namespace("pods")
+                .stored(deployments.process("ORDERS", "pod", 9).withMetadata(Map.of("color", "green"))));
         startGreen("ORDERS", "1", 1);
 
         expect("on app=orders where=color=green", "INCOMPLETE", "joined source");

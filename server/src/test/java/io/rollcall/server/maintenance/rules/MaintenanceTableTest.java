@@ -11,7 +11,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,7 +24,7 @@ class MaintenanceTableTest {
     private static final RuleTarget HOST = new RuleTarget("web-1", "public");
 
     private RuleCoverage published = RuleCoverage.NONE;
-    private final Rulebook rules = new Rulebook(2_000_000, (covered, targets) -> published = covered);
+    private final Rulebook rules = new Rulebook(400_000, (covered, targets) -> published = covered);
 
     private static RuleTarget instance(String app, int id) {
         return new RuleTarget(Map.of(RuleTarget.APP, app, RuleTarget.ID, "ä +" + id), "public");
@@ -46,6 +48,7 @@ class MaintenanceTableTest {
     void an_application_or_a_namespace_fills_only_its_own_part() throws TableFullException {
         fill(number -> instance("A", number), "application A");
         fill(number -> new RuleTarget("web-" + number, "dev"), "namespace dev");
+        assertThat(rules.nearlyFull(any -> true)).containsExactlyInAnyOrder("application A", "namespace dev");
 
         begin(instance("A", 0), "x".repeat(MaintenanceRule.MAX_REASON), 2);
         begin(instance("B", 0), "", 2);
@@ -53,6 +56,38 @@ class MaintenanceTableTest {
         rules.refresh(8 * DAY);
         begin(instance("A", 99), "", 8 * DAY);
         assertThat(rules.active().all()).hasSize(4);
+    }
+
+    @Test
+    void five_thousand_hosts_with_thirty_applications_pass_through_a_small_heap() throws TableFullException {
+        Rulebook fleet = new Rulebook(128 << 20, (covered, targets) -> {});
+        Baseline thirty = Baseline.EMPTY;
+        for (int app = 0; app < 30; app++) {
+            thirty = thirty.expecting(new StoredName("SHOP-BACKEND-SERVICE-" + app), 1);
+        }
+        for (int host = 0; host < 5_000; host += 100) {
+            List<RuleTarget> batch = IntStream.range(host, host + 100)
+                    .mapToObj(number -> new RuleTarget("web-" + number + ".eu-west.example.com", "public"))
+                    .toList();
+            fleet.begin(batch, new Rulebook.Terms("patch", null), "ci at 10.0.0.1", thirty, 1);
+            fleet.end(batch, thirty, 2);
+        }
+        fleet.endUnused(key -> true, DAY);
+
+        assertThat(fleet.all(RuleTable.HOSTS).rows()).hasSize(5_000).allMatch(MaintenanceRule::isEnd);
+        assertThat(fleet.all(RuleTable.MAINTENANCE).rows())
+                .allMatch(row -> fleet.baseline(row).isEmpty());
+        assertThat(fleet.nearlyFull(any -> true)).isEmpty();
+    }
+
+    @Test
+    void the_processes_of_a_baseline_are_a_last_word_of_its_row() throws TableFullException {
+        Baseline known = new Baseline(Map.of(new StoredName("A"), new Baseline.Counts(2, 0, 7, Set.of(-1, 26))));
+        rules.begin(List.of(instance("A", 1)), new Rulebook.Terms("", null), "", known, 1);
+        RuleRows table = rules.all(RuleTable.MAINTENANCE);
+
+        assertThat(table.text()).endsWith(" A+2+0+7 0 processes+A+ffffffff.1a");
+        assertThat(RuleRows.parse(RuleTable.MAINTENANCE, table.text())).contains(table);
     }
 
     @Test

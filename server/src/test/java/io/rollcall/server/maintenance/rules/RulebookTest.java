@@ -22,7 +22,7 @@ class RulebookTest {
 
     private static final Rulebook.Terms TERMS = new Rulebook.Terms("ä +\n", null);
 
-    private final Rulebook table = new Rulebook(400_000, (covered, targets) -> {});
+    private final Rulebook table = new Rulebook(80_000, (covered, targets) -> {});
 
     private static List<RuleTarget> host(int number) {
         return List.of(new RuleTarget("web-" + number, "public"));

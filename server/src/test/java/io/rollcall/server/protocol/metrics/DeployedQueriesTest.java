@@ -105,11 +105,13 @@ class DeployedQueriesTest {
             cluster.node("a").getJson("/api/v1/watch?since=" + since).expect(200);
             cluster.time.passUntilAsserted(() -> {
                 Map<String, Set<String>> scraped = ScrapedCluster.labels(cluster);
-                // Add the metrics that have samples only with a Eureka peer, with issuers, or during an outage.
+                // Add the metrics that have samples only with a Eureka peer, with issuers, with a rule, or during an
+                // outage.
                 var node = cluster.node("a").node;
                 MetricPage.of(
                                 List.of(
                                         new EurekaMetrics(EurekaReport.NONE),
+                                        new MaintenanceMetrics(node.maintenance()),
                                         page -> Issuers.metrics(node.issuers(), page),
                                         new VerdictMetrics(node.outages().verdicts(), node.reader())),
                                 namespace -> true)

@@ -71,7 +71,12 @@ class EphemeralUpgradeIT {
                     "Release " + RollcallJar.CURRENT.number() + ": a");
             runOldCommand(cluster.c, "maintenance on shop web-4 --delay 0s");
             awaitUp(cluster, "web-2", "web-3");
-            maintenance(cluster.a, "off shop web-4 --no-restart").expect(0);
+            // A home of release 8 cannot report a sign of life.
+            Instance restarted = Instance.of("SHOP", "web-4", "web-4", "127.0.0.1", new Port(0, false))
+                    .withLease(new LeaseTerms(300, 600))
+                    .withLastDirtyTimestamp(System.currentTimeMillis());
+            cluster.b.post("/eureka/apps/SHOP", InstanceBody.of(restarted)).expect(204);
+            maintenance(cluster.a, "off shop web-4 --stable 1s --wait 1m").expect(0);
             maintenance(cluster.a, "on --host web-2 --delay 0s").expect(0);
             awaitUp(cluster, "web-3", "web-4");
             assertThat(cluster.output()).doesNotContain("that cannot be read", "is no message");

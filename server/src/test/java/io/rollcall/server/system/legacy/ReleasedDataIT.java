@@ -93,8 +93,12 @@ class ReleasedDataIT {
                 assertHasRecordsDrainsAndAddresses(node);
             }
             if (release.number() >= 8) {
-                assertThat(node.json("/api/v1/maintenance"))
-                        .isEqualTo(JsonText.read(Files.readString(folder.resolve("maintenance.json"))));
+                // The problems depend on the age of the rules, and release 8 lacks one field.
+                JsonNode rules = node.json("/api/v1/maintenance").path("rules");
+                rules.findValues("rule").forEach(rule -> ((ObjectNode) rule).remove("hasLogin"));
+                assertThat(rules)
+                        .isEqualTo(JsonText.read(Files.readString(folder.resolve("maintenance.json")))
+                                .path("rules"));
             }
             assertThat(node.output()).doesNotContain("a+ports", "a+holds");
             assertThat(has("data/a+holds")).isFalse();

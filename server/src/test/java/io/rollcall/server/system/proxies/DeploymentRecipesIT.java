@@ -12,6 +12,7 @@ import io.rollcall.server.process.Shell;
 import io.rollcall.testkit.BackgroundTasks;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.LongRun;
+import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,6 +32,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Runs the recipes of docs/deployments.md against three secured nodes. Spring's Eureka client, Spring Cloud Alibaba, the
@@ -105,6 +108,47 @@ class DeploymentRecipesIT {
                     .allSatisfy((caller, failed) ->
                             assertThat(failed).as("%s, %s", each.app, caller).isEmpty()));
             assertThat(control.failures()).hasSize(4).doesNotContainValue(List.of());
+        }
+    }
+
+    /** Only the time-out is shorter than by default. Afterwards, the test repairs the host as the page says. */
+    @ParameterizedTest
+    @EnumSource
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void a_release_that_crashes_after_5_s_stops_at_the_first_host(ClientKind client) throws Exception {
+        try (Rollout rollout = new Rollout(folder.resolve("rollout"), client)) {
+            Rollout.Result broken =
+                    rollout.run(PAGE.text("rolling").replace(" off ", " off --wait 40s "), List.of(1, 2, 3));
+
+            assertThat(broken.deployed()).as(broken.output()).containsExactly(1);
+            assertThat(broken.exitCode()).as(broken.output()).isOne();
+            assertThat(rollout.up()).containsExactly("2", "3");
+
+            Rollout.Result repaired = rollout.run(PAGE.text("repair").replace("web-2", "web-1"), List.of());
+
+            assertThat(repaired.exitCode()).as(repaired.output()).isZero();
+            assertThat(rollout.up()).containsExactly("1", "2", "3");
+        }
+    }
+
+    @Test
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void ansible_reports_the_changes_and_stops_at_the_host_whose_release_crashes() throws Exception {
+        Path ansible = Needs.program("ansible-playbook", "apt-get install ansible-core");
+        Path home = folder.resolve("rollout");
+        try (Rollout rollout = new Rollout(home, ClientKind.WITHOUT_CONNECTION)) {
+            Files.writeString(home.resolve("play.yaml"), PAGE.text("ansible").replace(" off ", " off --wait 40s "));
+            rollout.shell.environment.putAll(Map.of("HOME", home.toString(), "LC_ALL", "C.UTF-8"));
+
+            Rollout.Result result = rollout.run(
+                    "printf '%s\\n' '[orders]' web-1 web-2 web-3 > hosts; " + ansible
+                            + " --inventory hosts --connection local play.yaml < /dev/null",
+                    List.of(2));
+
+            assertThat(result.deployed()).as(result.output()).containsExactly(1, 2);
+            assertThat(result.exitCode()).isNotZero();
+            assertThat(result.output()).containsPattern("ok=3 +changed=3 .*failed=0");
+            assertThat(rollout.up()).containsExactly("1", "3");
         }
     }
 

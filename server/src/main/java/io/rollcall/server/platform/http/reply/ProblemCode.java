@@ -27,6 +27,7 @@ public enum ProblemCode {
     LAST_INSTANCE(409, "Last living instance"),
     NOT_RETIRED(409, "Not retired"),
     NO_MAINTENANCE(409, "No maintenance rule"),
+    FOREIGN_RULE(409, "Rule of somebody else"),
     NO_RAFT_GROUP(409, "No group"),
     MEMBERSHIP_REFUSED(409, "The members stay as they are"),
     MEMBER_CATCHING_UP(409, "The members stay as they are"),

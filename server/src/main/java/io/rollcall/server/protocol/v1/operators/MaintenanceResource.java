@@ -76,7 +76,7 @@ public record MaintenanceResource(NodeContext node) {
     @RoutePolicy(role = Role.REGISTER, pool = WorkerPool.CHANGES, needsSync = true)
     public CompletionStage<Response> on(@Context Request http, @Context UriInfo uri, byte[] body) {
         MaintenanceRequest request =
-                parse(http, uri, "dry-run", "delay", "take-last", "reason", "for", "expect", "resume");
+                parse(http, uri, "dry-run", "delay", "take-last", "take-over", "reason", "for", "expect", "resume");
         admit(request, body);
         return run(http, hasHungUp -> coordinator().on(request, hasHungUp));
     }
@@ -85,7 +85,8 @@ public record MaintenanceResource(NodeContext node) {
     @Path("off")
     @RoutePolicy(role = Role.REGISTER, pool = WorkerPool.CHANGES, needsSync = true)
     public CompletionStage<Response> off(@Context Request http, @Context UriInfo uri, byte[] body) {
-        MaintenanceRequest request = parse(http, uri, "dry-run", "no-restart", "stable", "force", "weight");
+        MaintenanceRequest request =
+                parse(http, uri, "dry-run", "no-restart", "stable", "force", "weight", "reason", "take-over");
         admit(request, body);
         return run(http, hasHungUp -> coordinator().off(request, hasHungUp));
     }

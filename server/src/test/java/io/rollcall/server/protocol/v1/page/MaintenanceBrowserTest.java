@@ -50,9 +50,11 @@ class MaintenanceBrowserTest extends HeadlessBrowserTest {
         read("#preview", "has not restarted");
         read("#progress", "Waiting");
         ScreenshotsBrowserTest.take("maintenance-end");
-        node.register(on(1, "ORDERS", "o-1").withLastDirtyTimestamp(node.time.millis()));
+        InstanceKey restarted = node.register(on(1, "ORDERS", "o-1").withLastDirtyTimestamp(node.time.millis()));
         read("#progress", "stay ready", "10 s left");
         pass(node, 10);
+        read("#progress", "a sign of life");
+        node.renew(restarted);
         see("#outcome", "Maintenance of o-1 of ORDERS has ended.");
         see("#instances td.status", "Up");
         see(STATE);

@@ -70,13 +70,20 @@ const restartNote = ({ mode }) =>
   (mode === "ephemeral" ? " A restart of the instance can also end the override." : "");
 
 /**
- * Warns if the application has no other instance up.
+ * Warns if the application, or a virtual address of the instance, has no other instance up.
  * @param {Instance} leaving
  * @param {import("./registry.js").Registry} registry
  */
-function lastOne({ app, id, status }, registry) {
-  const isLast = status === "UP" && registry.instancesOf(app).every((each) => each.status !== "UP" || each.id === id);
-  return isLast ? ` This leaves no instance up in ${app}.` : "";
+function lastOne(leaving, registry) {
+  const { app, id, status } = leaving;
+  if (status !== "UP") return "";
+  const others = registry.instancesOf(app).filter((each) => each.status === "UP" && each.id !== id);
+  if (others.length === 0) return ` This leaves no instance up in ${app}.`;
+  /** @param {Instance} instance */
+  const addresses = ({ vip }) => vip.toLowerCase().split(",").map((name) => name.trim()).filter(Boolean);
+  const served = new Set([...others.flatMap(addresses), ...leaving.hostNames]);
+  const lost = addresses(leaving).find((name) => !served.has(name));
+  return lost ? ` This leaves no instance up in ${app} at the virtual address ${lost}.` : "";
 }
 
 /** @param {Instance} instance @param {import("./registry.js").Registry} registry @returns {Action} */

@@ -79,10 +79,10 @@ const CHECKS = [
   ["force", "Now, without a check: they may be down or gone (--force)"],
 ];
 
-/** @param {{rule: Selector, close: Close}} props */
+/** @param {{rule: Rule, close: Close}} props */
 export function EndQuestion({ rule, close }) {
   const [check, choose] = useState("restart");
-  const options = { "no-restart": check === "no-restart", force: check === "force" };
+  const options = { "no-restart": check === "no-restart", force: check === "force", "take-over": rule.hasLogin };
   const polled = usePreview(maintenancePath("off", rule, options));
   return h(Question, { action: endMaintenance(rule, options, polled.value), close, preview: h(Fragment, null,
     h("div", { role: "radiogroup", "aria-label": "When to end" }, CHECKS.map(([value, label]) =>

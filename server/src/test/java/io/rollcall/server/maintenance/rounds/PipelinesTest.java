@@ -1,0 +1,211 @@
+package io.rollcall.server.maintenance.rounds;
+
+import static io.rollcall.server.maintenance.rounds.Deployments.up;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.rollcall.client.model.Instance;
+import io.rollcall.client.model.InstanceKey;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.Port;
+import io.rollcall.client.model.Vips;
+import io.rollcall.client.wire.EurekaJson;
+import io.rollcall.server.maintenance.rules.Baseline;
+import io.rollcall.server.maintenance.rules.Rulebook;
+import io.rollcall.server.maintenance.rules.TableFullException;
+import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.platform.http.AccessList;
+import io.rollcall.server.platform.network.PortConnector;
+import io.rollcall.server.registry.selectors.RuleTarget;
+import io.rollcall.testkit.HttpAnswer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a pipeline can rely on: signs of life, new processes, survivors, and the rules of others. */
+class PipelinesTest {
+    private static final String FIRST = " app=orders host=web-1";
+    private static final InstanceKey KEY = new InstanceKey("ORDERS", "1");
+
+    @AutoClose
+    private final LocalNode node = new LocalNode("maintenance.delay=3s", "health.ephemeral=true");
+
+    private final Deployments deployments = new Deployments(node.time, () -> {});
+
+    PipelinesTest() {
+        send(first(), 1);
+        node.register(deployments.process("ORDERS", "2", 2));
+    }
+
+    /** The node may probe it, because it registers from its own address. */
+    private Instance first() {
+        Instance usual = deployments.process("ORDERS", "1", 1);
+        return Instance.of("ORDERS", "1", "web-1", "127.0.0.1", new Port(81, true))
+                .withLease(usual.lease())
+                .withLastDirtyTimestamp(usual.lastDirtyTimestamp());
+    }
+
+    private void send(Instance instance, long process) {
+        node.post("/eureka/apps/ORDERS", new String(EurekaJson.registration(instance, process), StandardCharsets.UTF_8))
+                .expect(204);
+    }
+
+    private void setPort(PortConnector.Result result) {
+        node.ports.set("127.0.0.1", 81, result);
+    }
+
+    private void expect(String line, String outcome, String... words) {
+        String answer = deployments.run(node, line);
+        assertThat(answer).startsWith(outcome + ":");
+        Stream.of(words).forEach(each -> assertThat(answer).contains(each));
+    }
+
+    @Test
+    void an_accepted_probe_is_a_sign_of_life() {
+        setPort(PortConnector.Result.ACCEPTED);
+        expect("on" + FIRST, "DONE");
+        send(first(), 2);
+
+        expect("off wait=12s" + FIRST, "DONE");
+    }
+
+    @Test
+    void after_a_failed_probe_only_a_renewal_is_a_sign_of_life() {
+        setPort(PortConnector.Result.ACCEPTED);
+        expect("on" + FIRST, "DONE");
+        send(first(), 2);
+        expect("off wait=5s" + FIRST, "INSTANCES", "stay ready");
+        node.put("/eureka/apps/ORDERS/1").expect(200);
+        setPort(PortConnector.Result.REFUSED);
+
+        expect("off" + FIRST, "INSTANCES", "a sign of life", "1 may have crashed");
+        setPort(PortConnector.Result.ACCEPTED);
+        node.put("/eureka/apps/ORDERS/1/metadata?by=operator").expect(200);
+        expect("off" + FIRST, "INSTANCES", "a sign of life");
+
+        node.put("/eureka/apps/ORDERS/1").expect(200);
+        expect("off wait=0s" + FIRST, "DONE");
+    }
+
+    @Test
+    void an_instance_that_forbids_checks_gets_no_probe() {
+        setPort(PortConnector.Result.ACCEPTED);
+        expect("on" + FIRST, "DONE");
+        send(first().withMetadata(Map.of("rollcall.check", "none")), 2);
+
+        expect("off" + FIRST, "INSTANCES", "a sign of life");
+        assertThat(node.ports.connects()).isZero();
+    }
+
+    @Test
+    void only_another_process_is_new_whatever_its_clock_says() {
+        Instance early = first().withLastDirtyTimestamp(node.time.millis() - 60_000);
+        expect("on" + FIRST, "DONE");
+        send(first().withStatus(InstanceStatus.DOWN), 1);
+        send(first(), 1);
+        expect("off stable=0s wait=0s" + FIRST, "INSTANCES", "has not restarted");
+
+        node.cancel(KEY);
+        send(early, 2);
+        expect("off stable=0s wait=0s" + FIRST, "DONE");
+    }
+
+    @Test
+    void a_survivor_that_keeps_changing_its_metadata_counts() {
+        for (String outcome : List.of("DELAY", "DONE")) {
+            send(first().withMetadata(Map.of("state", outcome)), 1);
+            expect("on wait=2s app=orders host=web-2", outcome);
+        }
+    }
+
+    @Test
+    void each_virtual_address_needs_a_survivor_in_some_application() {
+        send(first().withVips(new Vips("orders-write,web-1", null)), 1);
+        expect("on" + FIRST, "LAST_INSTANCE", "ORDERS at the virtual address orders-write");
+        assertThat(up(node)).containsExactly("1", "2");
+
+        node.register(deployments.process("LEDGER", "1", 3).withVips(new Vips("ORDERS-WRITE", null)));
+        expect("on" + FIRST, "DONE");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", " reason=patch", " reason=patch all-namespaces"})
+    void a_pipeline_leaves_the_rule_with_another_reason(String options) {
+        expect("on host=web-1 reason=disk", "DONE");
+
+        expect("on host=web-1" + options, "FOREIGN_RULE", "'disk'", "--take-over");
+        expect("off host=web-1 force reason=patch", "FOREIGN_RULE");
+        assertThat(up(node)).containsExactly("2");
+        expect("off host=web-1 force reason=disk", "DONE");
+    }
+
+    @Test
+    void a_pipeline_leaves_the_rule_of_another_login_without_any_reason(@TempDir Path folder) {
+        try (LocalNode secured = new AccessList(folder)
+                .add("ann", "operate")
+                .add("ci", "operate")
+                .node()) {
+            post(secured, "ann", "on?host=web-1&expect=0").expect(429);
+
+            assertThat(post(secured, "ci", "on?host=web-1").expect(409).text()).contains("another login");
+            post(secured, "ci", "off?host=web-1&force=true").expect(409);
+            post(secured, "ci", "off?host=web-1&force=true&take-over=true").expect(200);
+        }
+    }
+
+    private static HttpAnswer post(LocalNode at, String login, String request) {
+        return at.send(
+                "POST", "/api/v1/maintenance/" + request + "&wait=0s", "", "Authorization", AccessList.basic(login));
+    }
+
+    @Test
+    void only_a_rule_that_may_be_forgotten_has_an_age_and_alarms_the_doctor() throws TableFullException {
+        node.persist(deployments.process("DB", "blue", 3).withMetadata(Map.of("color", "blue")));
+        node.persist(deployments.process("DB", "limited", 4));
+        node.persist(deployments.process("DB", "forgotten", 5));
+        expect("on app=db where=color=blue", "DONE");
+        expect("on host=web-4 for=1d", "DONE");
+        expect("on host=web-9 expect=0", "DONE");
+        assertThat(node.get("/metrics").text()).doesNotContain("registry_maintenance_age_seconds{");
+
+        long sevenHoursAgo = node.time.millis() - Duration.ofHours(7).toMillis();
+        node.node
+                .maintenance()
+                .rules()
+                .begin(
+                        List.of(new RuleTarget("web-5", "public")),
+                        new Rulebook.Terms("", null),
+                        "",
+                        Baseline.EMPTY,
+                        sevenHoursAgo);
+
+        assertThat(node.get("/metrics").text())
+                .containsPattern("registry_maintenance_age_seconds\\{registry_namespace=\"public\"} 252\\d\\d");
+        assertThat(node.json("/api/v1/maintenance").path("problems"))
+                .singleElement()
+                .asString()
+                .contains("run rollcall maintenance off --host web-5");
+    }
+
+    @Test
+    void a_node_refuses_requests_beyond_its_limit_until_others_have_ended() {
+        expect("on" + FIRST, "DONE");
+        List<CompletableFuture<String>> waiting = Stream.generate(
+                        () -> deployments.start(node, "off wait=2s" + FIRST, () -> false))
+                .limit(Coordinator.MOST_OPEN)
+                .toList();
+
+        node.post("/api/v1/maintenance/off?app=orders&host=web-1", "").expect(503);
+
+        node.time.passUntil(() -> waiting.stream().allMatch(CompletableFuture::isDone));
+        expect("off force" + FIRST, "DONE");
+    }
+}
