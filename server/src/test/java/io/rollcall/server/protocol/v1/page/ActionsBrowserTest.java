@@ -38,7 +38,7 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
     }
 
     private void seeCommand(String command) {
-        see("dialog pre", "rollcall " + command + " --at " + node.url());
+        see("dialog pre", "rollcall " + command + " --namespace public --at " + node.url());
     }
 
     @Test

@@ -40,7 +40,7 @@ class ContextPathBrowserTest extends HeadlessBrowserTest {
                 .orElse("");
         see("footer span:first-child", "Rollcall " + Release.VERSION + build);
         press("Start maintenance");
-        see("dialog pre", "rollcall maintenance on ORDERS o-1 --at " + origin + "/registry");
+        see("dialog pre", "rollcall maintenance on ORDERS o-1 --namespace public --at " + origin + "/registry");
         clickInDialog("#last input");
         confirm();
         see("#instances td.action", "End maintenance");

@@ -128,7 +128,10 @@ class HostsBrowserTest extends HeadlessBrowserTest {
         see("#preview .state", "will get no calls");
         type("[name=reason]", "<b>disk</b>");
         type("[name=for]", "2h");
-        see("dialog pre", "rollcall maintenance on --host vm-1 --reason '<b>disk</b>' --for 2h --at " + node.url());
+        see(
+                "dialog pre",
+                "rollcall maintenance on --host vm-1 --reason '<b>disk</b>' --for 2h --namespace public --at "
+                        + node.url());
         assertThat(status(order)).isEqualTo(InstanceStatus.UP);
         key(Keys.ENTER);
 

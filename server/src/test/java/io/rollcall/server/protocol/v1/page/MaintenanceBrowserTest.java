@@ -80,7 +80,7 @@ class MaintenanceBrowserTest extends HeadlessBrowserTest {
         clickInDialog("[value=no-restart]");
         see("#progress");
         see("#preview .state", "ready");
-        read("dialog pre", "rollcall maintenance off ORDERS --where color=blue --no-restart --at");
+        read("dialog pre", "rollcall maintenance off ORDERS --where color=blue --no-restart --namespace public --at");
         confirm();
         see("#instances td.status", "Up", "Up");
         see("#maintenance tbody th", "ORDERS with color=green");

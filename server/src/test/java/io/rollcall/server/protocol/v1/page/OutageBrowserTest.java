@@ -76,7 +76,7 @@ class OutageBrowserTest extends HeadlessBrowserTest {
         see("#applications tbody th", "ORDERS");
         visit("#app=ORDERS");
         press("Retire");
-        see("dialog pre", "rollcall retire ORDERS --at " + node.url());
+        see("dialog pre", "rollcall retire ORDERS --namespace public --at " + node.url());
         confirm();
         see("#outcome", "ORDERS is retired.");
         see(".title .state", "Not listed");

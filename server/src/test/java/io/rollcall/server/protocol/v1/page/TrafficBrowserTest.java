@@ -71,7 +71,9 @@ class TrafficBrowserTest extends HeadlessBrowserTest {
         type("[name=metadata]", "lane=canary");
         see("dialog .warn");
         ScreenshotsBrowserTest.take("values");
-        read("dialog pre", "rollcall set ORDERS --where version=2 --weight 0.25 --metadata lane=canary --at");
+        read(
+                "dialog pre",
+                "rollcall set ORDERS --where version=2 --weight 0.25 --metadata lane=canary --namespace public --at");
         confirm();
         see("#outcome", "ORDERS: changed 1 instance.");
         read("#instances", "1 · 80%", "0.25 · 20%", "lane=canary");

@@ -1,6 +1,6 @@
 // The changes that the page makes, each with the command that does the same.
 
-import { namespace, PUBLIC, ROOT } from "./address.js";
+import { namespace, ROOT } from "./address.js";
 import { keyOf } from "./registry.js";
 import { asError, change, inNamespace, read, Refusal, withQuery } from "./requests.js";
 import { count, plain, printable, quoted } from "./words.js";
@@ -29,7 +29,8 @@ const PARALLEL_REQUESTS = 3;
 
 /** @param {string[]} words */
 export function command(...words) {
-  const scope = namespace() === PUBLIC ? [] : ["--namespace", namespace()];
+  // The user's shell may name another namespace in ROLLCALL_NAMESPACE.
+  const scope = ["--namespace", namespace()];
   return ["rollcall", ...words, ...scope, "--at", ROOT.replace(/\/$/, "")].map(quoted).join(" ");
 }
 
