@@ -95,7 +95,9 @@ public final class ClusterStatus {
             }
             progress.put(id, writer.seq());
             knownSeq.merge(id, writer.seq(), Math::max);
-            vouches.heard(sender, id, writer.beat(), writer.seq(), table.reached(id), state.now(), timeout);
+            // A relay's beat also rises when that relay merges the last writes of a home that died long ago.
+            Duration recent = writer.sinceVouched().isZero() ? timeout : Duration.ZERO;
+            vouches.heard(sender, id, writer.beat(), writer.seq(), table.reached(id), state.now(), recent);
             if (!writer.sinceVouched().isZero() && !state.stays().has(id)) {
                 vouches.dateBack(id, writer.beat(), before(writer.sinceVouched()));
             }

@@ -74,6 +74,13 @@ class SimulatorTest {
                         assertThat(times).as("how often %s fired", name).isPositive());
     }
 
+    /** A relay's late merge had made a dead home look alive. */
+    @Test
+    @Tag("system")
+    void the_rules_hold_in_a_run_that_once_failed() {
+        assertThat(run(3_002_872, 1).runs()).isOne();
+    }
+
     @Test
     void one_seed_gives_one_run() {
         for (long seed = 1; seed <= Repetitions.of(1); seed++) {
