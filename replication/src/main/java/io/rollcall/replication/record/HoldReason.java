@@ -7,7 +7,7 @@ public enum HoldReason {
     /** No known renewal came within its lease. */
     EXPIRED,
 
-    /** It was late or had closed its connection, and a connect to its port then failed. */
+    /** Its port has failed twice in a row, while this node could reach other instances. */
     UNREACHABLE,
 
     /** Its client has closed its connection, and its port refuses. */
@@ -19,7 +19,7 @@ public enum HoldReason {
      */
     REOPENED,
 
-    /** It is late, and another instance has registered its address and port. */
+    /** It is late or was unreachable, and another instance has registered its address and port. */
     ADDRESS_REUSED,
 
     /** It is remembered, its stay is over, and no node has seen its port accept. */

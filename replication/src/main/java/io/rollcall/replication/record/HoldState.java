@@ -12,16 +12,34 @@ import org.jspecify.annotations.Nullable;
  * other nodes have concluded.
  *
  * @param reason the owner's finding; null if it has none
- * @param isPortOpen whether the port of a remembered instance has accepted the owner's last connect
  * @param origin the write that created the version; null if that is the record's own dot. A node that has merged it, and
  *     lacks the instance, has removed the instance
  */
 public record HoldState(
-        long number, @Nullable HoldReason reason, boolean isPortOpen, Conclusion conclusion, @Nullable Dot origin) {
-    public static final HoldState NONE = new HoldState(0, null, false, Conclusion.NONE, null);
+        long number, @Nullable HoldReason reason, Port port, Conclusion conclusion, @Nullable Dot origin) {
+    public static final HoldState NONE = new HoldState(0, null, Port.UNKNOWN, Conclusion.NONE, null);
 
     static final Comparator<HoldState> ORDER =
             Comparator.comparingLong(HoldState::number).thenComparing(HoldState::conclusion);
+
+    /** What the owner knows about the instance's port. Nodes exchange and save these names. */
+    public enum Port {
+        UNKNOWN,
+
+        /** The home may connect to it, and it has accepted. Other nodes may probe it if the home is gone. */
+        COVERED,
+
+        /** The instance is remembered, and its port has accepted the last connect since the restart. */
+        OPEN_AFTER_RESTART;
+
+        /** Reads a name of a later release as {@link #UNKNOWN}. */
+        public static Port named(String name) {
+            return Stream.of(values())
+                    .filter(each -> each.name().equals(name))
+                    .findFirst()
+                    .orElse(UNKNOWN);
+        }
+    }
 
     /** What any node has concluded about a held instance. A later constant wins. Nodes exchange and save these names. */
     public enum Conclusion {
@@ -51,20 +69,22 @@ public record HoldState(
     }
 
     public boolean saysTheSameAs(HoldState other) {
-        return reason == other.reason && isPortOpen == other.isPortOpen && conclusion == other.conclusion;
+        return reason == other.reason && port == other.port && conclusion == other.conclusion;
     }
 
     /** Returns the owner's next state. */
-    public HoldState next(@Nullable HoldReason found, boolean isOpen, Conclusion kept) {
-        return new HoldState(number + 1, found, isOpen, kept, origin);
+    public HoldState next(@Nullable HoldReason found, Port seen, Conclusion kept) {
+        return new HoldState(number + 1, found, seen, kept, origin);
     }
 
     public HoldState with(Conclusion concluded) {
-        return new HoldState(number, reason, isPortOpen, concluded, origin);
+        return new HoldState(number, reason, port, concluded, origin);
     }
 
-    /** Returns the state for a write that is its own origin, such as an operator's change. */
+    /** Returns the state for a write that is its own origin, such as an operator's change. It may name another port. */
     public HoldState carriedOver() {
-        return origin == null ? this : new HoldState(number, reason, isPortOpen, conclusion, null);
+        return equals(NONE)
+                ? NONE
+                : new HoldState(number, reason, port == Port.COVERED ? Port.UNKNOWN : port, conclusion, null);
     }
 }

@@ -59,7 +59,7 @@ public record InstanceRecord(
 
     /** Returns the same version with another hold, as a further write. */
     public InstanceRecord withHold(HoldState next, Dot write) {
-        HoldState kept = new HoldState(next.number(), next.reason(), next.isPortOpen(), next.conclusion(), origin());
+        HoldState kept = new HoldState(next.number(), next.reason(), next.port(), next.conclusion(), origin());
         return new InstanceRecord(key, version, encoded, reason, write, process, kept);
     }
 

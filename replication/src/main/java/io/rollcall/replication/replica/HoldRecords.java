@@ -5,6 +5,7 @@ import io.rollcall.replication.lease.HeldKeys;
 import io.rollcall.replication.record.HoldReason;
 import io.rollcall.replication.record.HoldState;
 import io.rollcall.replication.record.HoldState.Conclusion;
+import io.rollcall.replication.record.HoldState.Port;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.RecordTable;
@@ -129,6 +130,21 @@ public final class HoldRecords {
         }
     }
 
+    /** Writes whether the port of this home's instance is covered, unless the record has changed since the caller read it. */
+    public void cover(InstanceRecord seen, boolean isCovered) {
+        HoldState hold = seen.hold();
+        replace(seen, hold.next(hold.reason(), isCovered ? Port.COVERED : Port.UNKNOWN, hold.conclusion()));
+    }
+
+    /** Returns the records of these homes whose port is covered. Takes no lock. */
+    public Stream<InstanceRecord> coveredAt(Set<NodeId> homes) {
+        return homes.isEmpty()
+                ? Stream.empty()
+                : table.allLive()
+                        .filter(record -> trusted(record).port() == Port.COVERED
+                                && homes.contains(record.version().home()));
+    }
+
     /** Writes a conclusion, unless the record has changed since the caller read it, or already has a stronger one. */
     public void conclude(InstanceRecord seen, Conclusion conclusion) {
         if (conclusion.compareTo(seen.hold().conclusion()) > 0) {
@@ -139,7 +155,7 @@ public final class HoldRecords {
     /** Writes a hold that release 8 has saved beside the last list, unless the owner has written one. */
     public void restore(InstanceRecord seen, HoldReason reason, boolean hasWaited) {
         if (seen.hold().number() == 0) {
-            replace(seen, seen.hold().next(reason, false, hasWaited ? Conclusion.WAITED : Conclusion.NONE));
+            replace(seen, seen.hold().next(reason, Port.UNKNOWN, hasWaited ? Conclusion.WAITED : Conclusion.NONE));
         }
     }
 
@@ -147,7 +163,7 @@ public final class HoldRecords {
         synchronized (replica) {
             if (seen.equals(table.live(seen.key())) && parts.identity.fenced() == null) {
                 parts.writer.writeHold(seen, hold);
-                if (table.isHome(seen)) {
+                if (table.isHome(seen) && !hold.isClear()) {
                     due.add(seen.key());
                 }
             }
@@ -213,21 +229,21 @@ public final class HoldRecords {
 
     private HoldState asHome(InstanceKey key, HoldState hold) {
         HoldReason reason = found.getOrDefault(key, expired.contains(key) ? HoldReason.EXPIRED : null);
-        return hold.next(reason, false, reason == null ? Conclusion.NONE : hold.conclusion());
+        return hold.next(reason, hold.port(), reason == null ? Conclusion.NONE : hold.conclusion());
     }
 
     /** A later run of the home gets no renewals, so it ends no hold. An open port only withdraws NOT_RETURNED. */
     private HoldState asSuccessor(InstanceKey key, HoldState hold) {
         HoldReason reason = hold.reason();
         if (found.containsKey(key) && (reason == null || !reason.isProof())) {
-            return hold.next(found.get(key), false, hold.conclusion());
+            return hold.next(found.get(key), Port.UNKNOWN, hold.conclusion());
         }
         if (!accepting.contains(key)) {
-            return hold.next(reason, hold.isPortOpen(), hold.conclusion());
+            return hold.next(reason, hold.port(), hold.conclusion());
         }
         return hold.next(
                 reason == HoldReason.NOT_RETURNED ? HoldReason.EXPIRED : reason,
-                true,
+                Port.OPEN_AFTER_RESTART,
                 hold.conclusion() == Conclusion.NOT_RETURNED ? Conclusion.MAY_RUN : hold.conclusion());
     }
 }

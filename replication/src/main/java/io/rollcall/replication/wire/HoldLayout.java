@@ -19,7 +19,7 @@ final class HoldLayout {
                     .text(
                             "heldFor",
                             hold.reason() == null ? null : hold.reason().name())
-                    .flag("portIsOpen", hold.isPortOpen())
+                    .text("port", hold.port().name())
                     .text("conclusion", hold.conclusion().name());
             if (hold.origin() == null) {
                 out.text("origin", null);
@@ -37,7 +37,7 @@ final class HoldLayout {
                         : new HoldState(
                                 in.counted("number of a hold"),
                                 in.isNull("reason of a hold") ? null : HoldReason.named(in.name("reason of a hold")),
-                                in.flag("state of the port"),
+                                HoldState.Port.named(in.name("state of the port")),
                                 Conclusion.named(in.name("conclusion")),
                                 in.isNull("origin") ? null : in.dot()),
                 HoldState.NONE);

@@ -72,8 +72,8 @@ public final class RecordGenerator {
             return new InstanceRecord(any(KEYS), version(reason, 0), null, reason, dot);
         }
         EncodedInstance encoded = any(STATEMENTS);
-        HoldState hold =
-                new HoldState(random.nextInt(2), null, false, any(List.of(HoldState.Conclusion.values())), null);
+        HoldState hold = new HoldState(
+                random.nextInt(2), null, HoldState.Port.UNKNOWN, any(List.of(HoldState.Conclusion.values())), null);
         return new InstanceRecord(any(KEYS), version(null, encoded.contentHash()), encoded, null, dot, 0, hold);
     }
 

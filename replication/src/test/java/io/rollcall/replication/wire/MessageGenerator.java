@@ -132,7 +132,7 @@ public final class MessageGenerator {
                 : new HoldState(
                         counted(),
                         random.nextBoolean() ? null : any(List.of(HoldReason.values())),
-                        random.nextBoolean(),
+                        any(List.of(HoldState.Port.values())),
                         any(List.of(HoldState.Conclusion.values())),
                         random.nextBoolean() ? null : dot());
     }

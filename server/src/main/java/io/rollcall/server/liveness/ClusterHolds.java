@@ -96,7 +96,19 @@ public final class ClusterHolds {
     }
 
     private void note(InstanceKey key) {
-        if ((tracker.note(key) || core.reader().holds().contains(key)) && !isUpdateQueued.getAndSet(true)) {
+        if (tracker.note(key) || core.reader().holds().contains(key)) {
+            updateSoon();
+        }
+    }
+
+    /** Replaces what this node has found about instances whose home is gone. */
+    void probed(PortFindings now) {
+        tracker.probed(now);
+        updateSoon();
+    }
+
+    private void updateSoon() {
+        if (!isUpdateQueued.getAndSet(true)) {
             loop.after(GATHERING, () -> {
                 isUpdateQueued.set(false);
                 update();

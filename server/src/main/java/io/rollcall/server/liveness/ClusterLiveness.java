@@ -1,6 +1,10 @@
 package io.rollcall.server.liveness;
 
 import io.rollcall.client.loop.Loop;
+import io.rollcall.replication.peer.ClusterView;
+import io.rollcall.replication.peer.PeerReply;
+import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.replica.Expiry;
 import io.rollcall.server.cluster.OwnStanding;
 import io.rollcall.server.cluster.Peers;
 import io.rollcall.server.liveness.crashes.ClientRequests;
@@ -15,8 +19,10 @@ import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.files.UnsavedFiles;
 import io.rollcall.server.registry.RegistryCore;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Wires the probes of this node to the holds of the cluster. Thread-safe. */
 public final class ClusterLiveness implements AutoCloseable {
@@ -27,6 +33,11 @@ public final class ClusterLiveness implements AutoCloseable {
     private final CrashDetector crashes;
     private final SignsOfLife signs;
     private final Eviction eviction;
+    private final Expiry expiry;
+    private final OwnStanding standing;
+
+    /** The homes whose instances this node probes. Confined to the thread of {@link #check}. */
+    private Set<NodeId> gone = Set.of();
 
     /**
      * Follows the registry from now on. Create it before any instance is loaded.
@@ -45,6 +56,8 @@ public final class ClusterLiveness implements AutoCloseable {
         this.config = config;
         this.environment = environment;
         this.unsaved = unsaved;
+        this.expiry = core.replica().expiry();
+        this.standing = standing;
         ClientRequests requests = new ClientRequests(core.replica(), core.budget(), environment::nanos);
         core.replica().onInstanceEvent(requests);
         core.registry().onRequest(requests);
@@ -67,7 +80,28 @@ public final class ClusterLiveness implements AutoCloseable {
         PortFile ports = config.get(Keys.REMEMBER)
                 ? new PortFile(config.nodeFile("ports"), environment.loop("port-file"), unsaved)
                 : null;
-        crashes.start(ports, isSynchronized, holds::found);
+        crashes.start(ports, isSynchronized, holds::found, holds::probed);
+    }
+
+    /** One thread must call this once a second. */
+    public void check(ClusterView view) {
+        holds.wake();
+        Set<NodeId> before = gone;
+        // A cut-off node cannot tell its own fault from that of the others.
+        gone = expiry.silences().keySet().stream()
+                .filter(home -> !standing.mayBeCutOff() && (before.contains(home) || !acceptsConnections(home, view)))
+                .collect(Collectors.toSet());
+        if (!gone.isEmpty() || !before.isEmpty()) {
+            crashes.standInFor(gone);
+        }
+    }
+
+    /** A paused node still accepts connections. Its instances may live where only that node can reach them. */
+    private static boolean acceptsConnections(NodeId home, ClusterView view) {
+        return view.peers().stream()
+                .filter(peer -> peer.node().equals(Optional.of(home)))
+                .anyMatch(
+                        peer -> peer.link() != ClusterView.Link.DOWN || peer.cause() == PeerReply.Cause.ANSWER_TIMEOUT);
     }
 
     public ClusterHolds holds() {

@@ -13,6 +13,8 @@ import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.registry.RegistryCore;
 import io.rollcall.server.registry.holds.HoldEvidence;
+import io.rollcall.server.registry.holds.IdSets;
+import io.rollcall.server.registry.holds.PortFindings;
 import io.rollcall.server.registry.read.OwnInstances;
 import java.time.Duration;
 import java.util.HashMap;
@@ -28,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Computes which instances are held: those whose record says so, and those that stay listed although their home is silent or
  * has stopped. An update examines only the applications for which something has changed. Guarded by {@link ClusterHolds},
- * except for {@link #note} and {@link #hasWork}.
+ * except for {@link #note}, {@link #probed} and {@link #hasWork}.
  */
 final class HoldTracker {
     /** Limits {@link #noted} to a few MiB. If more applications change, the next update examines all applications. */
@@ -50,6 +52,9 @@ final class HoldTracker {
     private volatile Homes homes = new Homes(Set.of(), Map.of(), false);
     private volatile boolean isTracking;
 
+    /** What this node has found by its own probes of instances whose home is gone. */
+    private volatile PortFindings homeless = PortFindings.NONE;
+
     /** The state of the homes, on which each hold may depend. */
     private record Homes(Set<NodeId> heard, Map<NodeId, Long> silences, boolean isBesideOldRelease) {}
 
@@ -69,6 +74,14 @@ final class HoldTracker {
             lacksNotes.set(true);
         }
         return hasHold;
+    }
+
+    /** Replaces the findings about instances whose home is gone. One thread at a time may call this. */
+    void probed(PortFindings now) {
+        PortFindings before = homeless;
+        homeless = now;
+        IdSets.differing(before.held().keySet(), now.held().keySet()).forEach(this::note);
+        IdSets.differing(before.accepting(), now.accepting()).forEach(this::note);
     }
 
     /** Whether an update could find any change. */
@@ -120,13 +133,17 @@ final class HoldTracker {
             }
             String id = instance.key().id();
             HoldReason reason = reason(record, nanos);
+            PortFindings probed = homes.silences.containsKey(record.version().home()) ? homeless : PortFindings.NONE;
             if (reason != null) {
                 now.held().put(id, reason);
                 if (records.trusted(record).conclusion() == Conclusion.WAITED) {
                     now.waited().add(id);
                 }
                 concludeForRemembered(record, reason);
-            } else if (!isConfirmed(record.version().home())) {
+            } else if (probed.held().containsKey(record.key())) {
+                now.held().put(id, HoldReason.UNREACHABLE);
+            } else if (!isConfirmed(record.version().home())
+                    && !probed.accepting().contains(record.key())) {
                 now.unconfirmed().add(id);
             }
         }
@@ -156,7 +173,7 @@ final class HoldTracker {
         HoldReason known = found == null && hold.conclusion() != Conclusion.NONE ? HoldReason.EXPIRED : found;
         if (hasExpired && expiry.isOnlyRemembered(record.key())) {
             // A silent node, or one of release 8, may know of an open port or of renewals.
-            boolean mayRun = hold.isPortOpen()
+            boolean mayRun = hold.port() == HoldState.Port.OPEN_AFTER_RESTART
                     || known == HoldReason.EXPIRED
                     || expiry.hasSilentNode()
                     || homes.isBesideOldRelease;

@@ -323,7 +323,7 @@ public final class Node implements NodeContext, AutoCloseable {
         if (mayBeRead()) {
             pollers.check();
         }
-        liveness.holds().wake();
+        liveness.check(view);
         maintenance.cluster().check(view);
         referral.check(entries);
         readiness.check(entries);

@@ -33,6 +33,8 @@ public final class VirtualCluster implements AutoCloseable {
 
     private static final PeerReply TIMED_OUT = new PeerReply.Failed("no answer", PeerReply.Cause.ANSWER_TIMEOUT);
 
+    private static final PeerReply NO_CONNECTION = new PeerReply.Failed("no answer", PeerReply.Cause.CONNECT_TIMEOUT);
+
     private static final PeerReply NO_ADDRESS =
             new PeerReply.Failed("DNS has no address", PeerReply.Cause.UNKNOWN_HOST);
 
@@ -227,7 +229,8 @@ public final class VirtualCluster implements AutoCloseable {
         } else if (isLinked && receiver.isRunning()) {
             delivery.run();
         } else {
-            network.after(PEER_TIMEOUT, () -> reply.accept(TIMED_OUT));
+            PeerReply failure = receiver.isDown() ? NO_CONNECTION : TIMED_OUT;
+            network.after(PEER_TIMEOUT, () -> reply.accept(failure));
             if (isLinked) {
                 receiver.whenAwake(() -> network.execute(delivery));
             }

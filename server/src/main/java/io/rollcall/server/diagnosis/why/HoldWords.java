@@ -16,10 +16,10 @@ public final class HoldWords {
     static Optional<String> of(HoldReason reason) {
         return switch (reason) {
             case EXPIRED -> Optional.empty();
-            case UNREACHABLE -> Optional.of("has stopped renewing, and a connect to its port has failed");
+            case UNREACHABLE -> Optional.of("cannot be reached: the connects to its port fail");
             case CRASHED -> Optional.of("has closed its connection, and its port refuses");
             case REOPENED -> Optional.of("has not renewed since its connection and its port were closed");
-            case ADDRESS_REUSED -> Optional.of("has stopped renewing, and another instance has registered its address");
+            case ADDRESS_REUSED -> Optional.of("seems gone, and another instance has registered its address");
             case NOT_RETURNED -> Optional.of("has not renewed since the nodes restarted");
         };
     }

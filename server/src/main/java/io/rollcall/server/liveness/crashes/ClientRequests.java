@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClientRequests implements InstanceEventListener, RequestListener {
     /** The heap of a tracked instance, with its addresses, its timer and its entries in maps. */
-    private static final int BYTES_PER_INSTANCE = 560;
+    private static final int BYTES_PER_INSTANCE = 680;
 
     /** Renewals write the shared time at most this often, so that processors do not compete for it. */
     private static final long PRECISION_NANOS = 1_000_000;
@@ -114,10 +114,10 @@ public final class ClientRequests implements InstanceEventListener, RequestListe
 
     @Override
     public void replaced(@Nullable RegistryRecord before, @Nullable RegistryRecord now) {
-        if (now instanceof InstanceRecord written && written.isLive()) {
+        if (now instanceof InstanceRecord written) {
             EncodedInstance earlier = before instanceof InstanceRecord known ? known.encoded() : null;
-            claims.written(written.key(), earlier, written.requireEncoded(), clock);
-            if (earlier == null && !tracked.isEmpty() && !hasRoom(ROOM_PERCENT / 2)) {
+            claims.replaced(written.key(), earlier, written.encoded(), clock);
+            if (earlier == null && written.isLive() && !tracked.isEmpty() && !hasRoom(ROOM_PERCENT / 2)) {
                 makeRoom();
             }
         }

@@ -1,22 +1,31 @@
 package io.rollcall.server.liveness.crashes;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.server.platform.network.AllowList;
 import io.rollcall.server.platform.network.PortConnector;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Starts connects by their priority, within {@code health.allow} and the limits. Confined to the detector's loop. */
 final class ConnectQueue {
     /** The urgent connects come first, and the others leave sockets free for them. */
     enum Priority {
-        DOUBT(400, 512),
+        DOUBT(400, 1_024),
+
+        /** The probes of instances that seem well. Beyond 200 a second, their interval grows. */
+        REGULAR(40, 256),
         FIRST(100, 192),
         RETRY(20, 64);
 
@@ -35,15 +44,29 @@ final class ConnectQueue {
     private static final long LATEST_FAILURE_NANOS =
             PortConnector.TIMEOUT.plusSeconds(1).toNanos();
 
-    private final Loop loop;
+    /** Clients choose their addresses, so the cache of {@link #isOwn} needs a limit. */
+    private static final int MOST_ADDRESSES = 1_000;
+
+    final Witnesses witnesses;
+
+    private final LongSupplier clock;
     private final PortConnector connector;
     private final AllowList allowed;
     private final Map<Priority, Map<Object, Runnable>> waiting = new EnumMap<>(Priority.class);
     private final Map<PortConnector.Result, Long> results = new ConcurrentHashMap<>();
+    private final Cache<InetAddress, Boolean> ownAddresses;
+    private boolean needsWitness;
     private int open;
 
-    ConnectQueue(Loop loop, PortConnector connector, AllowList allowed) {
-        this.loop = loop;
+    ConnectQueue(Loop loop, PortConnector connector, AllowList allowed, ClientRequests requests) {
+        this.witnesses = new Witnesses(requests);
+        this.clock = requests::now;
+        this.ownAddresses = Caffeine.newBuilder()
+                .maximumSize(MOST_ADDRESSES)
+                .expireAfterWrite(Duration.ofSeconds(10))
+                .ticker(loop::nanos)
+                .executor(Runnable::run)
+                .build();
         this.connector = connector;
         this.allowed = allowed;
     }
@@ -75,22 +98,63 @@ final class ConnectQueue {
                 turn.run();
             }
         }
+        if (needsWitness) {
+            needsWitness = false;
+            witnesses.ask(this);
+        }
         waiting.values().removeIf(Map::isEmpty);
         return !waiting.isEmpty();
     }
 
+    /** Whether a request from {@code source} came from the host of a port, and not through a proxy or NAT. */
+    boolean isDirect(InstancePort port, @Nullable InetAddress source) {
+        return port.isAt(source) || (source != null && isOwn(port, source));
+    }
+
+    /** A client on this machine calls localhost, but Spring registers the address of an interface. */
+    private boolean isOwn(InstancePort port, InetAddress source) {
+        return source.isLoopbackAddress() && ownAddresses.get(port.address(), connector::isOwn);
+    }
+
+    /** Like the other method, but doubles the connect and asks witnesses as the attempt says. */
+    boolean connect(
+            InstancePort target,
+            InetAddress registrar,
+            Evidence.Attempt attempt,
+            Consumer<PortConnector.Result> whenDone) {
+        needsWitness |= attempt.needsWitness();
+        if (!attempt.isDoubled()) {
+            return connect(target, registrar, whenDone);
+        }
+        AtomicInteger left = new AtomicInteger(2);
+        Consumer<PortConnector.Result> better = result -> {
+            if (result == PortConnector.Result.ACCEPTED ? left.getAndSet(0) > 0 : left.decrementAndGet() == 0) {
+                whenDone.accept(result);
+            }
+        };
+        connect(target, registrar, better);
+        return connect(target, registrar, better);
+    }
+
     /** Starts a connect, or returns false if {@code health.allow} forbids it. */
     boolean connect(InstancePort target, InetAddress registrar, Consumer<PortConnector.Result> whenDone) {
-        if (allowed.refusal(target.address(), target.port(), registrar).isPresent()) {
+        // The second check is that of the same port on loopback.
+        if (allowed.refusal(target.address(), target.port(), registrar).isPresent()
+                && !(isOwn(target, registrar)
+                        && allowed.refusal(registrar, target.port(), registrar).isEmpty())) {
             return false;
         }
-        long startedAt = loop.nanos();
+        long startedAt = clock.getAsLong();
         open++;
         connector.connect(new InetSocketAddress(target.address(), target.port()), seen -> {
             open--;
-            boolean counts = seen == PortConnector.Result.ACCEPTED || loop.nanos() - startedAt <= LATEST_FAILURE_NANOS;
+            boolean counts =
+                    seen == PortConnector.Result.ACCEPTED || clock.getAsLong() - startedAt <= LATEST_FAILURE_NANOS;
             PortConnector.Result result = counts ? seen : PortConnector.Result.LOCAL_FAILURE;
             results.merge(result, 1L, Long::sum);
+            if (result == PortConnector.Result.ACCEPTED) {
+                witnesses.accepted(startedAt);
+            }
             whenDone.accept(result);
         });
         return true;

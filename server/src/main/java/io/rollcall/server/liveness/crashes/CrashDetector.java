@@ -8,6 +8,9 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.record.HoldReason;
+import io.rollcall.replication.record.HoldState;
+import io.rollcall.replication.record.InstanceRecord;
+import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.ReplicaSettings;
@@ -23,13 +26,13 @@ import io.rollcall.server.registry.history.InstanceHistory;
 import io.rollcall.server.registry.holds.Holds;
 import io.rollcall.server.registry.holds.PortFindings;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -38,7 +41,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects to the doubtful instances of this home, and reports those that seem dead. It changes no lease and no record.
+ * Probes the instances of this home and those without a home, and reports the ones that seem dead. It changes no lease.
  *
  * <p>It works in rounds on its own loop. A round examines only the instances that have changed or whose timer is due.
  * Any thread may call the public methods.
@@ -57,21 +60,25 @@ public final class CrashDetector implements AutoCloseable {
     private final Pauses pauses;
     private final ConnectQueue connects;
     private final RememberedPorts remembered;
+    private final HomelessPorts homeless;
+    private final CoverageCount coverage;
+    private final long intervalNanos;
     private final NavigableSet<TrackedInstance> timers = new TreeSet<>((one, other) -> one.dueAt == other.dueAt
             ? Long.compare(one.timerNumber, other.timerNumber)
             : Long.compare(one.dueAt, other.dueAt));
     private final Map<InstanceKey, HoldReason> held = new HashMap<>();
 
+    /** The records that say the opposite of whether their port is covered. */
+    private final List<InstanceRecord> misstated = new ArrayList<>();
+
     private Consumer<PortFindings> listener = found -> {};
+    private Consumer<PortFindings> homelessListener = found -> {};
     private volatile PortFindings findings = PortFindings.NONE;
-    private volatile @Nullable Count lastCount;
     private @Nullable PortFile file;
     private boolean hasNewFindings;
     private long timerNumbers;
     private long nextRoundAt = NEVER;
     private Loop.Timer nextRound = () -> {};
-
-    private record Count(Map<String, Integer> byLabel, long validUntil) {}
 
     public CrashDetector(
             Config config,
@@ -89,7 +96,11 @@ public final class CrashDetector implements AutoCloseable {
         this.history = history;
         this.holds = holds;
         this.pauses = pauses;
-        this.connects = new ConnectQueue(loop, environment.connector(loop), Exposure.allowedTargets(config));
+        this.coverage = new CoverageCount(replica, requests);
+        this.connects = new ConnectQueue(loop, environment.connector(loop), Exposure.allowedTargets(config), requests);
+        this.intervalNanos = config.get(Keys.HEALTH_PROBE_INTERVAL).toNanos();
+        this.homeless = new HomelessPorts(
+                replica, connects, requests::now, intervalNanos, this::addEvent, () -> scheduleRound(0));
         this.remembered = new RememberedPorts(replica, requests.claims, connects, this::addEvent);
     }
 
@@ -103,11 +114,16 @@ public final class CrashDetector implements AutoCloseable {
      * @param saved null on a node that keeps no last list
      * @param isSynchronized whether the node lists its remembered instances
      */
-    public void start(@Nullable PortFile saved, BooleanSupplier isSynchronized, Consumer<PortFindings> onFindings) {
+    public void start(
+            @Nullable PortFile saved,
+            BooleanSupplier isSynchronized,
+            Consumer<PortFindings> onFindings,
+            Consumer<PortFindings> onHomeless) {
         if (!isOn(config)) {
             return;
         }
         listener = onFindings;
+        homelessListener = onHomeless;
         file = saved;
         if (saved != null) {
             remembered.load(saved.open(() -> Stream.concat(
@@ -115,6 +131,16 @@ public final class CrashDetector implements AutoCloseable {
             reviewRememberedSoon(isSynchronized);
         }
         requests.start(() -> loop.execute(() -> scheduleRound(0)));
+    }
+
+    /** Probes the instances of these homes from now on. Call it once a second while there are any, and once afterwards. */
+    public void standInFor(Set<NodeId> homes) {
+        if (isOn(config)) {
+            loop.execute(() -> {
+                homeless.follow(homes);
+                scheduleRound(0);
+            });
+        }
     }
 
     private void reviewRememberedSoon(BooleanSupplier isSynchronized) {
@@ -149,11 +175,11 @@ public final class CrashDetector implements AutoCloseable {
         while (!timers.isEmpty() && timers.first().dueAt <= round.now) {
             examine(timers.first(), round);
         }
-        if (connects.runRound()) {
-            scheduleRound(0);
-        } else if (!timers.isEmpty()) {
-            scheduleRound(timers.first().dueAt);
-        }
+        misstated.forEach(record -> replica.holds().cover(record, record.hold().port() != HoldState.Port.COVERED));
+        misstated.clear();
+        long nextAt = Math.min(homeless.plan(round.now), timers.isEmpty() ? NEVER : timers.first().dueAt);
+        scheduleRound(connects.runRound() ? 0 : nextAt);
+        homeless.report(homelessListener);
         if (hasNewFindings) {
             hasNewFindings = false;
             // Map.copyOf is slow for many keys with similar hash codes.
@@ -174,6 +200,7 @@ public final class CrashDetector implements AutoCloseable {
             if (isForgotten && instance.target == null) {
                 return;
             }
+            InstanceRecord record = replica.holds().live(instance.key);
             LiveInstance listed = isForgotten ? null : replica.own(instance.key);
             if (listed == null) {
                 requests.forget(instance);
@@ -182,9 +209,20 @@ public final class CrashDetector implements AutoCloseable {
                 watchClaims(instance, null);
             }
             InstancePort target = instance.target;
-            boolean isDirect = target != null && target.isAt(instance.source);
-            watchClaims(instance, isDirect ? target : null);
-            watchConnection(instance, isDirect ? instance.connection : null, round.now);
+            instance.isDirect = target != null && connects.isDirect(target, instance.source);
+            watchClaims(instance, target != null && target.address().equals(instance.source) ? target : null);
+            ClientConnection connection = instance.isDirect ? instance.connection : null;
+            ConnectionUsers.move(instance, connection, requests);
+            instance.evidence.follow(connection, round.now);
+            boolean isCovered = target != null
+                    && instance.source != null
+                    && !target.address().isLoopbackAddress()
+                    && instance.evidence.coverage() == PortCoverage.COVERED;
+            if (record != null
+                    && record.version().home().equals(replica.self())
+                    && isCovered != (record.hold().port() == HoldState.Port.COVERED)) {
+                misstated.add(record);
+            }
             long dueAt = listed == null || target == null ? NEVER : checkLateness(instance, listed, round);
             setTimer(instance, Math.min(dueAt, planConnect(instance, round.now)));
             report(instance);
@@ -209,13 +247,6 @@ public final class CrashDetector implements AutoCloseable {
         }
     }
 
-    private void watchConnection(TrackedInstance instance, @Nullable ClientConnection connection, long now) {
-        ConnectionUsers.move(instance, connection, requests);
-        if (connection != null && connection.isClosedByClient()) {
-            instance.evidence.closed(now);
-        }
-    }
-
     /** Notes a missed renewal and a reused address, and returns when to check again. */
     private long checkLateness(TrackedInstance instance, LiveInstance listed, Round round) {
         Evidence evidence = instance.evidence;
@@ -233,18 +264,15 @@ public final class CrashDetector implements AutoCloseable {
             return round.now + SECOND;
         }
         if (round.now >= lateAt && !round.isAfterPause) {
-            if (round.lastRenewalAt > renewalDueAt + SECOND) {
-                evidence.late();
-            }
-            if (rival != null
-                    && (evidence.isLate()
-                            || replica.leases().remaining(listed.lease()).isZero())) {
-                evidence.addressReused();
-                addEvent(
-                        instance.key,
-                        "missed a renewal, and " + Namespace.shown(rival) + " has registered its address "
-                                + instance.target);
-            }
+            evidence.overdue(
+                    round.lastRenewalAt > renewalDueAt + SECOND,
+                    replica.leases().remaining(listed.lease()).isZero());
+        }
+        if (rival != null && evidence.mayHaveEnded() && !round.isAfterPause) {
+            evidence.addressReused();
+            addEvent(
+                    instance.key,
+                    "seems gone, and " + Namespace.shown(rival) + " has registered its address " + instance.target);
         }
         // Whole seconds, so that a settled fleet wakes the loop at most once a second.
         return (Math.max(lateAt - 1, round.now) / SECOND + 1) * SECOND;
@@ -253,7 +281,7 @@ public final class CrashDetector implements AutoCloseable {
     /** Queues a connect that is due, or returns the time of a later one. */
     private long planConnect(TrackedInstance instance, long now) {
         boolean canConnect = instance.target != null && instance.source != null && !instance.isConnecting;
-        long at = canConnect ? instance.evidence.nextConnectAt() : NEVER;
+        long at = canConnect ? instance.evidence.nextConnectAt(intervalNanos) : NEVER;
         if (at > now) {
             connects.remove(instance);
             return at;
@@ -266,12 +294,14 @@ public final class CrashDetector implements AutoCloseable {
         synchronized (instance) {
             InstancePort target = instance.target;
             // A request may have arrived during this round.
-            if (target == null || instance.source == null || instance.evidence.nextConnectAt() > requests.now()) {
+            if (target == null
+                    || instance.source == null
+                    || instance.evidence.nextConnectAt(intervalNanos) > requests.now()) {
                 return;
             }
-            Evidence.Attempt attempt = instance.evidence.attempt();
-            instance.isConnecting =
-                    connects.connect(target, instance.source, result -> connected(instance, target, attempt, result));
+            Evidence.Attempt attempt = instance.evidence.attempt(requests.now());
+            instance.isConnecting = connects.connect(
+                    target, instance.source, attempt, result -> connected(instance, target, attempt, result));
             if (!instance.isConnecting) {
                 instance.evidence.notAllowed();
             }
@@ -282,7 +312,7 @@ public final class CrashDetector implements AutoCloseable {
             TrackedInstance instance, InstancePort target, Evidence.Attempt attempt, PortConnector.Result result) {
         synchronized (instance) {
             instance.isConnecting = false;
-            String occasion = instance.evidence.connected(attempt, result, requests.now());
+            String occasion = instance.evidence.connected(attempt, result, connects.witnesses, requests.now());
             if (pauses.isRecovering()) {
                 // The client has probably closed because this node did not answer.
                 instance.evidence.forgetCloses();
@@ -342,31 +372,9 @@ public final class CrashDetector implements AutoCloseable {
         return connects.count(result);
     }
 
-    /**
-     * Counts the instances of this home by {@link PortCoverage#label}; empty if detection is off. A count examines all, so
-     * it is reused for a second for each 1,000 instances, and at most for a minute.
-     */
+    /** Counts the instances of this home by {@link PortCoverage#label}; empty if detection is off. */
     public Map<String, Integer> coverage() {
-        if (!isOn(config)) {
-            return Map.of();
-        }
-        long now = requests.now();
-        Count last = lastCount;
-        if (last != null && now - last.validUntil < 0) {
-            return last.byLabel;
-        }
-        Map<PortCoverage, Integer> counts = new EnumMap<>(PortCoverage.class);
-        List<InstanceKey> own = replica.leases().ownInstances();
-        for (InstanceKey key : own) {
-            TrackedInstance instance = requests.get(key);
-            counts.merge(instance == null ? PortCoverage.UNTRACKED : instance.coverage(), 1, Integer::sum);
-        }
-        Map<String, Integer> byLabel = new LinkedHashMap<>();
-        for (PortCoverage each : PortCoverage.values()) {
-            byLabel.put(each.label(), counts.getOrDefault(each, 0));
-        }
-        lastCount = new Count(Collections.unmodifiableMap(byLabel), now + Math.min(own.size() / 1_000, 60) * SECOND);
-        return byLabel;
+        return isOn(config) ? coverage.byLabel() : Map.of();
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.rollcall.server.liveness.crashes;
 
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.replication.record.HoldReason;
+import io.rollcall.server.platform.network.ClientConnection;
 import io.rollcall.server.platform.network.PortConnector;
 import org.jspecify.annotations.Nullable;
 
@@ -22,10 +23,22 @@ final class Evidence {
     /** A crashed instance gets this many further connects, after 2, 4 and 8 s. */
     private static final int RECHECKS = 3;
 
+    /** Up to this many failures, a held instance gets two connects at once, so that lost packets rarely cause a skip. */
+    private static final int DOUBLED_UNTIL = 6;
+
     private PortCoverage coverage = PortCoverage.PENDING;
     private @Nullable HoldReason hold;
+
+    /** No connect starts before this time. */
     private long connectAt;
-    private int failures;
+
+    /** When the last accepted connect began. */
+    private long acceptedAt;
+
+    private int failedFirstConnects;
+
+    /** Whether the kernel or the node watches a kept connection, so that the instance needs no regular probe. */
+    private boolean isWatched;
 
     /** Whether the port has accepted after a close, so that this process's closes mean nothing by themselves. */
     private boolean closesWhileAlive;
@@ -43,23 +56,60 @@ final class Evidence {
 
     // The doubts since the last request.
     private long closedAt = NEVER;
-    private boolean isLate;
     private boolean isCloseChecked;
-    private boolean isLatenessChecked;
+    private boolean hasOutlivedClose;
+    private boolean hasBroken;
+
+    /** Whether a renewal is missing, and whether other instances have renewed since. */
+    private boolean isOverdue;
+
+    private boolean isLate;
+    private boolean hasExpired;
+
+    /** The failures in a row, and the start of the first one. A broken connection counts as one. */
+    private int failures;
+
+    private long failingSince;
+    private boolean hasFailedConnect;
+    private boolean wasUnreachable;
     private int rechecksLeft;
     private boolean hasReopened;
 
     /** The state at the start of a connect. */
-    record Attempt(int process, int request, boolean isFirst, boolean isClosed, boolean isLate) {}
+    record Attempt(
+            int process,
+            int request,
+            boolean isFirst,
+            boolean isClosed,
+            boolean isLate,
+            boolean needsWitness,
+            boolean isDoubled,
+            long startedAt) {}
 
     Evidence(long now) {
         heardAt = now;
         connectAt = now + SECOND;
     }
 
+    /** For a port that has accepted the connect of another node. */
+    static Evidence ofCoveredPort(long now) {
+        Evidence evidence = new Evidence(now);
+        evidence.coverage = PortCoverage.COVERED;
+        evidence.connectAt = now;
+        evidence.acceptedAt = Long.MIN_VALUE;
+        return evidence;
+    }
+
     /** Notes a renewal or registration, and returns whether it has ended a doubt. */
     boolean heard(long now) {
-        boolean wasDoubted = isLate || closedAt != NEVER || hold != null;
+        boolean wasDoubted = isOverdue
+                || wasUnreachable
+                || hasExpired
+                || closedAt != NEVER
+                || hasBroken
+                || failures > 0
+                || hold != null;
+        boolean isPortLost = hold != null || (failures > 0 && hasFailedConnect);
         usualGap = Math.min(lastGap, now - heardAt);
         lastGap = now - heardAt;
         heardAt = now;
@@ -67,9 +117,15 @@ final class Evidence {
         closedAt = NEVER;
         isLate = false;
         isCloseChecked = false;
-        isLatenessChecked = false;
+        hasOutlivedClose = false;
+        hasBroken = false;
+        isOverdue = false;
+        hasExpired = false;
+        failures = 0;
+        hasFailedConnect = false;
+        wasUnreachable = false;
         endRechecks();
-        if (hold != null) {
+        if (isPortLost) {
             // The process lives although its port has failed. Further failures mean nothing until the port accepts.
             hold = null;
             awaitFirstConnect(now);
@@ -89,7 +145,7 @@ final class Evidence {
 
     void awaitFirstConnect(long now) {
         coverage = PortCoverage.PENDING;
-        failures = 0;
+        failedFirstConnects = 0;
         connectAt = now + SECOND;
     }
 
@@ -97,8 +153,20 @@ final class Evidence {
         coverage = PortCoverage.NOT_ALLOWED;
     }
 
-    void closed(long now) {
-        closedAt = Math.min(closedAt, now);
+    /** Notes the state of the last request's connection; null if that connection did not come from the instance's host. */
+    void follow(@Nullable ClientConnection connection, long now) {
+        isWatched = connection != null && coverage == PortCoverage.COVERED && connection.keepAlive();
+        ClientConnection.State state = connection == null ? null : connection.state();
+        if (state == ClientConnection.State.CLOSED_BY_CLIENT) {
+            closedAt = Math.min(closedAt, now);
+        } else if (state == ClientConnection.State.BROKEN && !hasBroken) {
+            hasBroken = true;
+            fail(now);
+        }
+    }
+
+    private void fail(long startedAt) {
+        failingSince = failures++ == 0 ? startedAt : failingSince;
     }
 
     /** A client that always renews more slowly than it has declared must not get a connect before each renewal. */
@@ -112,8 +180,11 @@ final class Evidence {
         closesWhileAlive = false;
     }
 
-    void late() {
-        isLate = true;
+    /** @param haveOthersRenewed whether another instance has renewed at this node after the renewal was due */
+    void overdue(boolean haveOthersRenewed, boolean isExpired) {
+        isOverdue = true;
+        isLate |= haveOthersRenewed;
+        hasExpired = isExpired;
     }
 
     /** Whether a process that seems crashed may only have closed its port for a moment. */
@@ -131,35 +202,63 @@ final class Evidence {
     }
 
     /** When the next connect should start; {@link #NEVER} if none is needed. */
-    long nextConnectAt() {
+    long nextConnectAt(long interval) {
         if (coverage == PortCoverage.NOT_ALLOWED) {
             return NEVER;
         }
         if (isConcluded()) {
             return rechecksLeft > 0 ? connectAt : NEVER;
         }
-        if (coverage != PortCoverage.COVERED || (isLate && !isLatenessChecked)) {
+        if (coverage != PortCoverage.COVERED) {
             return connectAt;
         }
-        boolean doubtsClose = closedAt != NEVER && !isCloseChecked && (isLate || !closesWhileAlive);
-        return doubtsClose ? Math.max(connectAt, closedAt + SECOND) : NEVER;
+        if (hasUncheckedClose()) {
+            return Math.max(connectAt, closedAt + SECOND);
+        }
+        // An accepting port cannot end the hold of an expired lease.
+        if (hasExpired || (isWatched && !isOverdue && failures == 0)) {
+            return NEVER;
+        }
+        return failures > 0 ? connectAt : Math.max(connectAt, acceptedAt + interval);
+    }
+
+    private boolean hasUncheckedClose() {
+        return isCloseTelling() && !isCloseChecked;
+    }
+
+    /** Whether the client has closed its connection, and that may mean the end of its process. */
+    private boolean isCloseTelling() {
+        return closedAt != NEVER && !closesWhileAlive && !hasOutlivedClose;
     }
 
     ConnectQueue.Priority priority() {
-        return switch (coverage) {
-            case COVERED -> isConcluded() ? ConnectQueue.Priority.FIRST : ConnectQueue.Priority.DOUBT;
-            case PENDING -> ConnectQueue.Priority.FIRST;
-            default -> ConnectQueue.Priority.RETRY;
-        };
+        if (coverage != PortCoverage.COVERED) {
+            return coverage == PortCoverage.PENDING ? ConnectQueue.Priority.FIRST : ConnectQueue.Priority.RETRY;
+        }
+        if (hold != null || failures > 2) {
+            return ConnectQueue.Priority.FIRST;
+        }
+        return failures > 0 || hasUncheckedClose() || isWatched
+                ? ConnectQueue.Priority.DOUBT
+                : ConnectQueue.Priority.REGULAR;
     }
 
-    Attempt attempt() {
-        return new Attempt(processes, requests, coverage != PortCoverage.COVERED, closedAt != NEVER, isLate);
+    Attempt attempt(long now) {
+        boolean isFirst = coverage != PortCoverage.COVERED;
+        return new Attempt(
+                processes,
+                requests,
+                isFirst,
+                closedAt != NEVER,
+                isLate,
+                !isFirst && failures > 0 && hold == null,
+                hold == HoldReason.UNREACHABLE && failures < DOUBLED_UNTIL,
+                now);
     }
 
     /** Applies the result of a connect. Returns its occasion if the history should name it, else null. */
     @Nullable
-    String connected(Attempt attempt, PortConnector.Result result, long now) {
+    String connected(Attempt attempt, PortConnector.Result result, Witnesses witnesses, long now) {
         if (attempt.process != processes || (isConcluded() && rechecksLeft == 0)) {
             return null;
         }
@@ -170,43 +269,75 @@ final class Evidence {
             connectAt = now + ((2 * SECOND) << (RECHECKS - rechecksLeft));
             return accepts ? "has opened its port again" : null;
         }
-        closesWhileAlive |= accepts && attempt.isClosed;
-        if (attempt.isFirst) {
-            coverage = accepts ? PortCoverage.COVERED : PortCoverage.UNREACHED;
-            connectAt = accepts ? now : now + (SECOND << Math.min(failures++, MOST_DOUBLINGS));
-            return !accepts && failures == REPORTED_FAILURE ? "has no fast crash detection yet" : null;
+        if (accepts) {
+            boolean wasHeld = hold != null;
+            coverage = PortCoverage.COVERED;
+            closesWhileAlive |= attempt.isClosed && !hasOutlivedClose;
+            hasOutlivedClose |= attempt.isClosed && attempt.request == requests;
+            acceptedAt = attempt.startedAt;
+            connectAt = now;
+            failures = 0;
+            hold = null;
+            return wasHeld ? "can be reached again" : null;
         }
-        if (attempt.request != requests) {
-            return null;
+        if (attempt.isFirst) {
+            coverage = PortCoverage.UNREACHED;
+            connectAt = now + (SECOND << Math.min(failedFirstConnects++, MOST_DOUBLINGS));
+            return failedFirstConnects == REPORTED_FAILURE ? "has no fast crash detection yet" : null;
         }
         if (result == PortConnector.Result.LOCAL_FAILURE) {
             connectAt = now + 2 * SECOND;
             return null;
         }
+        connectAt = attempt.startedAt + SECOND;
+        return attempt.request == requests ? failed(attempt, result, witnesses, now) : null;
+    }
+
+    private @Nullable String failed(Attempt attempt, PortConnector.Result result, Witnesses witnesses, long now) {
+        fail(attempt.startedAt);
+        hasFailedConnect = true;
         isCloseChecked |= attempt.isClosed;
-        isLatenessChecked |= attempt.isLate;
-        if (!accepts) {
-            hold = attempt.isClosed && result == PortConnector.Result.REFUSED
-                    ? HoldReason.CRASHED
-                    : HoldReason.UNREACHABLE;
-        }
-        if (isConcluded()) {
+        // A FIN has come from that host, or renewals from others, so the network works.
+        boolean isCloseOrLate = attempt.isLate || (attempt.isClosed && isCloseTelling());
+        if (isCloseOrLate && attempt.isClosed && result == PortConnector.Result.REFUSED) {
+            hold = HoldReason.CRASHED;
             rechecksLeft = RECHECKS;
             connectAt = now + 2 * SECOND;
+            return occasion(attempt);
         }
-        if (!attempt.isLate) {
-            return "closed its connection";
+        // A fault of all clients may need a second to reach each of them. Keepalive's time-out has already taken
+        // longer.
+        boolean hasTimedOut = hasBroken && result == PortConnector.Result.UNANSWERED;
+        if (hold == null
+                && failures >= 2
+                && (isCloseOrLate || witnesses.confirm(failingSince + (hasTimedOut ? 0 : SECOND), attempt.startedAt))) {
+            hold = HoldReason.UNREACHABLE;
+            wasUnreachable = true;
+            return occasion(attempt);
         }
-        return attempt.isClosed ? "closed its connection and missed a renewal" : "missed a renewal";
+        return null;
+    }
+
+    private String occasion(Attempt attempt) {
+        if (attempt.isClosed && (attempt.isLate || isCloseTelling())) {
+            return attempt.isLate ? "closed its connection and missed a renewal" : "closed its connection";
+        }
+        return attempt.isLate ? "missed a renewal" : hasBroken ? "lost its connection" : "failed two probes";
+    }
+
+    /** Whether its port should accept, so that it can be a witness. */
+    boolean seemsWell() {
+        return coverage == PortCoverage.COVERED && failures == 0 && hold == null;
+    }
+
+    /** Whether the process seems to have ended since its last request, so that another one may have got its address. */
+    boolean mayHaveEnded() {
+        return isLate || hasExpired || wasUnreachable;
     }
 
     /** Whether the instance has crashed, or has lost its address. */
     boolean isConcluded() {
         return hold != null && hold.isConclusive();
-    }
-
-    boolean isLate() {
-        return isLate;
     }
 
     long heardAt() {

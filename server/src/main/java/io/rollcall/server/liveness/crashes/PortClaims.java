@@ -4,7 +4,10 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.Namespace;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,13 +24,28 @@ final class PortClaims {
         private @Nullable InstanceKey claimant;
         private long claimedAt;
 
+        /** The last instance that has left the port, and the time for which it was listed there. */
+        private @Nullable InstanceKey former;
+
+        private long formerFrom;
+        private long formerUntil;
+
         private Watch(Scope scope) {
             this.scope = scope;
         }
 
         /** Returns the other instance that has registered the port after the given time; null if none has. */
         synchronized @Nullable InstanceKey rivalOf(InstanceKey key, long since) {
-            return claimedAt - since > 0 && !key.equals(claimant) ? claimant : null;
+            // Two names that were listed at the port at the same time belong to one process.
+            boolean isTwin = Objects.equals(claimant, former) && formerFrom <= since && since <= formerUntil;
+            return claimedAt - since > 0 && !key.equals(claimant) && !isTwin ? claimant : null;
+        }
+
+        private synchronized void leave(InstanceKey key, long now) {
+            boolean hasReturned = key.equals(former) && key.equals(claimant);
+            formerFrom = hasReturned ? formerFrom : key.equals(claimant) ? claimedAt : Long.MIN_VALUE;
+            former = key;
+            formerUntil = now;
         }
 
         private synchronized void claim(InstanceKey key, long now) {
@@ -49,22 +67,24 @@ final class PortClaims {
         }
     }
 
-    /** Notes a new record if it is a registration. A takeover and an operator's change keep timestamp and port. */
-    void written(InstanceKey key, @Nullable EncodedInstance before, EncodedInstance statement, LongSupplier nanos) {
-        InstancePort port = watches.isEmpty() ? null : InstancePort.of(statement);
-        if (port != null
-                && (before == null
-                        || before.lastDirtyTimestamp() != statement.lastDirtyTimestamp()
-                        || !port.equals(InstancePort.of(before)))) {
-            claim(new Scope(Namespace.of(key), port), key, nanos);
-            claim(new Scope(null, port), key, nanos);
+    /** Notes that an instance has come to a port, or has left one. A statement is null if the instance is absent. */
+    void replaced(
+            InstanceKey key, @Nullable EncodedInstance before, @Nullable EncodedInstance now, LongSupplier nanos) {
+        if (watches.isEmpty()) {
+            return;
+        }
+        InstancePort from = before == null ? null : InstancePort.of(before);
+        InstancePort to = now == null ? null : InstancePort.of(now);
+        if (!Objects.equals(from, to)) {
+            forWatches(key, from, watch -> watch.leave(key, nanos.getAsLong()));
+            forWatches(key, to, watch -> watch.claim(key, nanos.getAsLong()));
         }
     }
 
-    private void claim(Scope scope, InstanceKey key, LongSupplier nanos) {
-        Watch watch = watches.get(scope);
-        if (watch != null) {
-            watch.claim(key, nanos.getAsLong());
+    private void forWatches(InstanceKey key, @Nullable InstancePort port, Consumer<Watch> action) {
+        if (port != null) {
+            Optional.ofNullable(watches.get(new Scope(Namespace.of(key), port))).ifPresent(action);
+            Optional.ofNullable(watches.get(new Scope(null, port))).ifPresent(action);
         }
     }
 }

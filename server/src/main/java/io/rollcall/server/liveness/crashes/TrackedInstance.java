@@ -31,6 +31,9 @@ final class TrackedInstance {
     @Nullable
     InstancePort target;
 
+    /** Whether {@link #source} is the host of {@link #target}. */
+    boolean isDirect;
+
     private @Nullable InstancePort registeredPort;
     private @Nullable EncodedInstance statement;
     private long dirty;
@@ -67,7 +70,11 @@ final class TrackedInstance {
     /** Notes a renewal, and returns whether the detector must examine the instance. */
     synchronized boolean renewed(@Nullable InetAddress from, @Nullable ClientConnection over, long now) {
         // A balancer moves renewals between its connections, whose ends mean nothing.
-        boolean isNews = evidence.heard(now) || (over != connection && target != null && target.isAt(source));
+        boolean isNews = evidence.heard(now) || (over != connection && isDirect);
+        if (over != null && over == connection) {
+            // The client keeps its connection, so an earlier close was an exception.
+            evidence.forgetCloses();
+        }
         // Other nodes forward the renewals of further workers. The end of this worker's connection must still count.
         if (over != null || connection == null || !connection.isRenewedByNode()) {
             connection = over;
@@ -94,7 +101,8 @@ final class TrackedInstance {
         dirty = newDirty;
         process = newProcess;
         hasJustRegistered = over != null;
-        connection = over;
+        // A first request does not show that the client keeps its connection.
+        connection = over == connection ? over : null;
         renewed(from, over, now);
     }
 

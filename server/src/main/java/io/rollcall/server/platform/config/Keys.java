@@ -391,6 +391,12 @@ public final class Keys {
                     "health.ephemeral",
                     "Whether a node connects to ephemeral instances to detect crashes; auto follows health.enabled. See docs/dead-hosts.md.")
             .shared());
+    public static final Key<Duration> HEALTH_PROBE_INTERVAL = add(Key.duration(
+            "health.probe-interval",
+            "3s",
+            "1s",
+            "10m",
+            "How often a node connects to an ephemeral instance whose client keeps no direct connection."));
     public static final Key<CheckRules> HEALTH_CHECKS = add(Key.parts(
                     "health.checks",
                     "",

@@ -1,5 +1,6 @@
 package io.rollcall.server.platform.network;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -23,4 +24,9 @@ public interface PortConnector {
 
     /** Starts a connect. A later task of the loop calls {@code whenDone}. The caller limits the number of connects. */
     void connect(InetSocketAddress target, Consumer<Result> whenDone);
+
+    /** Whether an interface of this machine has the address. It may take a millisecond. */
+    default boolean isOwn(InetAddress address) {
+        return false;
+    }
 }

@@ -3,8 +3,10 @@ package io.rollcall.server.platform.network;
 import io.rollcall.client.loop.Loop;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.NoRouteToHostException;
+import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
@@ -70,6 +72,15 @@ public final class SocketConnector implements PortConnector, AutoCloseable {
         }
     }
 
+    @Override
+    public boolean isOwn(InetAddress address) {
+        try {
+            return NetworkInterface.getByInetAddress(address) != null;
+        } catch (SocketException unknown) {
+            return false;
+        }
+    }
+
     private void pollSoon() {
         if (!isPolling && !(connecting.isEmpty() && lingering.isEmpty())) {
             isPolling = true;
@@ -130,7 +141,8 @@ public final class SocketConnector implements PortConnector, AutoCloseable {
         } catch (ConnectException refused) {
             // The kernel's own time-out has this type too, but takes at least 3 s. The message depends on the locale.
             return Result.REFUSED;
-        } catch (NoRouteToHostException unreachable) {
+        } catch (SocketException unreachable) {
+            // A reset just after the accept looks the same, so a single failure proves nothing.
             return Result.UNANSWERED;
         } catch (IOException unclear) {
             return Result.LOCAL_FAILURE;

@@ -107,9 +107,6 @@ public final class InstanceResponses {
             return "It still gets calls, because self-preservation.skip-held is false.";
         }
         HoldReason reason = reader.holds().reason(stored.key()).orElse(HoldReason.EXPIRED);
-        if (reason.isConclusive()) {
-            return "It still gets calls, because this node cannot ask its home whether it has renewed since.";
-        }
         if (reason == HoldReason.REOPENED) {
             return "It gets calls, because its port accepts again and no other instance can take them.";
         }

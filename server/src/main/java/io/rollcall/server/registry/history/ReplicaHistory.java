@@ -134,7 +134,12 @@ public final class ReplicaHistory implements InstanceEventListener {
     }
 
     private boolean isOwn(RegistryRecord record) {
-        return record.dot().writer().equals(replica.self());
+        return origin(record).writer().equals(replica.self());
+    }
+
+    /** A record may arrive with a later hold. Its event must have the same dot at all nodes. */
+    private static Dot origin(RegistryRecord record) {
+        return record instanceof InstanceRecord instance ? instance.origin() : record.dot();
     }
 
     private void replaced(@Nullable InstanceRecord before, InstanceRecord now, @Nullable ReplicationCounter why) {
@@ -308,11 +313,11 @@ public final class ReplicaHistory implements InstanceEventListener {
     }
 
     private void add(RegistryRecord record, EventType type, String says) {
-        add(record.key(), type, says, record.dot(), null);
+        add(record.key(), type, says, origin(record), null);
     }
 
     private void add(RegistryRecord record, EventType type, String says, EventDetail detail) {
-        add(record.key(), type, says, record.dot(), detail);
+        add(record.key(), type, says, origin(record), detail);
     }
 
     private void add(InstanceKey key, EventType type, String says) {

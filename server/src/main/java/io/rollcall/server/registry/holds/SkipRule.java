@@ -26,6 +26,9 @@ public final class SkipRule {
     /** A skipped instance counts in its group for this long, or a spreading partition could leave one instance with all calls. */
     private static final long COUNTED_NANOS = Duration.ofMinutes(10).toNanos();
 
+    /** Longer than probes and keepalive need to reach each instance. */
+    private static final Duration AFTER_PROBES = Duration.ofSeconds(5);
+
     private final Groups groups = new Groups();
 
     /** When the wait of each instance began, in nanoseconds. */
@@ -44,10 +47,8 @@ public final class SkipRule {
 
     /** For how long half of its group must renew before an instance without a conclusive reason is skipped. */
     public static Duration waitBeforeSkip(HoldReason reason, LiveInstance instance) {
-        long halfLease = instance.lease().duration().toMillis() / 2;
-        long twoThirdsOfInterval = instance.encoded().lease().renewalSeconds() * 2_000L / 3;
-        return Duration.ofMillis(
-                reason == HoldReason.UNREACHABLE ? Math.min(twoThirdsOfInterval, halfLease) : halfLease);
+        Duration halfLease = instance.lease().duration().dividedBy(2);
+        return reason == HoldReason.UNREACHABLE && halfLease.compareTo(AFTER_PROBES) > 0 ? AFTER_PROBES : halfLease;
     }
 
     /** The result never changes, so callers may keep it. */

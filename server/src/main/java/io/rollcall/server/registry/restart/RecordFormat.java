@@ -104,7 +104,7 @@ final class RecordFormat {
         if (!hold.equals(HoldState.NONE)) {
             writeName(out, hold.reason());
             out.writeLong(hold.number());
-            out.writeBoolean(hold.isPortOpen());
+            writeName(out, hold.port());
             writeName(out, hold.conclusion());
             out.writeBoolean(hold.origin() != null);
             if (hold.origin() != null) {
@@ -121,7 +121,7 @@ final class RecordFormat {
         return new HoldState(
                 in.getLong(),
                 reason.isEmpty() ? null : HoldReason.named(reason),
-                in.get() != 0,
+                HoldState.Port.named(readText(in)),
                 HoldState.Conclusion.named(readText(in)),
                 in.get() == 0 ? null : readDot(in));
     }

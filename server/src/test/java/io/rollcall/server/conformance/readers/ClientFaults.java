@@ -71,13 +71,17 @@ final class ClientFaults {
         run.withOtherApplicationAt(run.any(clients), () -> run.passQuietly(SETTLING));
 
         Result blocked = run.any(List.of(Result.REFUSED, Result.UNANSWERED));
-        run.cluster.note("connects to the new clients are " + blocked);
-        clients.forEach(client -> run.ports.set(client.address, blocked));
+        // A node cannot tell a firewall from a lost host if the client keeps no connection.
+        List<InstanceWriter> keeping = List.of(clients.get(0), clients.get(2));
+        run.cluster.note("connects to the new clients with kept connections are " + blocked);
+        keeping.forEach(client -> run.ports.set(client.address, blocked));
         run.passQuietly(InstanceWriter.RENEWAL_SECONDS + 2);
+        run.ports.blockAll(blocked);
         // The shortest lease must not end, and Nacos clients beat every 5 of its 15 s.
         run.passWithoutWriters(9);
         run.checkOperators();
-        clients.forEach(client -> run.ports.set(client.address, Result.ACCEPTED));
+        run.ports.blockAll(null);
+        keeping.forEach(client -> run.ports.set(client.address, Result.ACCEPTED));
         run.passQuietly(InstanceWriter.RENEWAL_SECONDS);
     }
 

@@ -179,7 +179,9 @@ final class FaultRun implements AutoCloseable {
         largerSide.forEach(truth::missesRenewals);
         largerSide.forEach(peer -> sideOf(peer).forEach(node -> truth.meets(node, peer)));
         truth.tick();
-        ports.takeConnects().forEach(truth::checkConnect);
+        List<String> connects = ports.takeConnects();
+        boolean needsWitness = connects.stream().anyMatch(ports::fails);
+        connects.forEach(address -> truth.checkConnect(address, needsWitness));
         readers.forEach(this::check);
     }
 
@@ -404,6 +406,9 @@ final class FaultRun implements AutoCloseable {
         remove(writer, "stops renewing" + (isDirect ? ": " + how : ""));
         ports.set(writer.address, how.port);
         truth.crashes(writer, how);
+        if (writer instanceof DirectWriter direct && how.breaksConnection()) {
+            direct.breakConnection();
+        }
         truth.died(writer, isDirect && !how.closesConnection ? writer.staysSeconds() : writer.crash());
     }
 

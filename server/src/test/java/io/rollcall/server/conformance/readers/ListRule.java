@@ -11,7 +11,7 @@ enum ListRule {
     OPERATORS_AGREE(5, "each node of a settled cluster tells operators which instances live, and which are held"),
     SKIPPED_GET_NO_CALLS(6, "a dead instance is skipped within the documented time, and stays skipped until it renews"),
     SILENT_STAY(7, "a silent instance keeps its listing during its lease or hold, and its calls until a rule skips it"),
-    FEW_CONNECTS(8, "a node connects only within health.allow, and not to a settled instance");
+    FEW_CONNECTS(8, "a node connects only within health.allow, and to a watched instance only as a witness");
 
     private final int number;
     private final String text;

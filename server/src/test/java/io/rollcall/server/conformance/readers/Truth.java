@@ -518,11 +518,16 @@ final class Truth {
         return !isLeased(facts) || (facts.connects != null && facts.connects.allowsSkip());
     }
 
-    /** Fails if no node may have connected to this address in the last second. */
-    void checkConnect(String address) {
+    /**
+     * Fails if no node may have connected to this address in the last second.
+     *
+     * @param needsWitness whether a connect has failed in that second
+     */
+    void checkConnect(String address, boolean needsWitness) {
         Facts facts = byAddress.get(address);
         boolean isSettled = facts != null
                 && !isDisturbed
+                && !needsWitness
                 && facts.end == null
                 && !(facts.connects == null ? facts.writer.getsConnects() : facts.connects.allowsConnect());
         if (isSettled || !allowedTargets.contains(address)) {

@@ -62,17 +62,30 @@ class ClosedConnectionsTest {
 
     @ParameterizedTest
     @CsvSource({"true,true", "true,false", "false,true", "false,false"})
-    void a_close_or_reset_after_a_eureka_request_counts(boolean hasLane, boolean renews) throws Exception {
+    void a_close_after_a_eureka_request_counts(boolean hasLane, boolean renews) throws Exception {
         try (LocalNode at = LocalNode.of(Map.of("health.ephemeral", "true"), hasLane)) {
             at.register(SHOP);
             try (HttpConnection client = new HttpConnection(at.port())) {
                 client.ask(renews ? HttpConnection.put(RENEWAL) : registration().bytes())
                         .expect(renews ? 200 : 204);
                 cover(at);
-                client.socket().setSoLinger(renews, 0);
             }
             assertCrashed(at, 1);
         }
+    }
+
+    @Test
+    void a_connection_with_keepalive_serves_further_requests_and_its_reset_is_no_close() throws Exception {
+        node.register(SHOP);
+        try (HttpConnection client = new HttpConnection(node.port())) {
+            client.ask(HttpConnection.put(RENEWAL)).expect(200);
+            cover(node);
+            assertThat(connectionAt(node).hasKeepalive()).isTrue();
+            client.ask(registration().bytes()).expect(204);
+            client.socket().setSoLinger(true, 0);
+        }
+        Eventually.until(() -> connectionAt(node).state() != ClientConnection.State.OPEN);
+        assertThat(connectionAt(node).state()).isEqualTo(ClientConnection.State.BROKEN);
     }
 
     @Test

@@ -15,8 +15,10 @@ import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.liveness.crashes.Workload.Program;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.node.VirtualPorts;
 import io.rollcall.server.platform.memory.Allocations;
 import io.rollcall.server.platform.memory.Share;
+import io.rollcall.server.platform.network.ClientConnection;
 import io.rollcall.server.platform.network.PortConnector.Result;
 import io.rollcall.server.protocol.v1.ClusterResource;
 import io.rollcall.testkit.Instances;
@@ -133,8 +135,7 @@ class CrashDetectorTest {
     }
 
     @Test
-    void a_settled_fleet_causes_no_connect_even_if_clients_close_or_renew_slowly() {
-        fleet.start(node, "SHOP", "10.0.0.2").keepsConnection = false;
+    void clients_that_keep_their_connection_get_no_regular_probe_even_if_they_renew_slowly() {
         fleet.start(node, "SHOP", "10.0.0.3").intervalSeconds = 60;
         fleet.pass(130);
         int before = node.ports.connects();
@@ -146,13 +147,94 @@ class CrashDetectorTest {
     }
 
     @Test
-    void a_killed_client_that_keeps_no_connection_is_found_when_it_is_late() {
+    void a_client_that_keeps_no_connection_gets_a_probe_every_three_seconds() {
         shop.keepsConnection = false;
         fleet.pass(57);
+        int before = shop.connects();
+        passWithoutHold(30);
+        assertThat(shop.connects() - before).isBetween(9, 10);
+
         shop.kill();
-        passWithoutHold(31);
+        fleet.pass(6);
+        assertThat(shop.hold()).isEqualTo(HoldReason.UNREACHABLE);
+        fleet.pass(29);
+        assertThat(shop.hold()).as("once it is late").isEqualTo(HoldReason.CRASHED);
+    }
+
+    @Test
+    void a_lost_host_is_held_within_nine_seconds_and_until_its_port_accepts() {
+        shop.losePower();
+        fleet.pass(9);
+        assertThat(shop.hold()).isEqualTo(HoldReason.UNREACHABLE);
+
+        shop.setPort(Result.ACCEPTED);
         fleet.pass(3);
+        assertThat(held()).isEmpty();
+    }
+
+    @Test
+    void a_client_on_localhost_may_register_an_address_of_the_machine_but_no_other() {
+        Program local = fleet.start(node, Workload.instance("LOCAL", VirtualPorts.OWN_ADDRESS), "127.0.0.1");
+        Program foreign = fleet.start(node, Workload.instance("FOREIGN", "10.0.1.1"), "127.0.0.1");
+        fleet.pass(3);
+
+        local.kill();
+        fleet.pass(2);
+
+        assertThat(local.hold()).isEqualTo(HoldReason.CRASHED);
+        assertThat(foreign.connects()).isZero();
+    }
+
+    @Test
+    void a_reset_proves_no_crash() {
+        shop.fallSilent(Result.REFUSED);
+        shop.connection.end(ClientConnection.State.BROKEN);
+        fleet.pass(4);
+        assertThat(shop.hold()).isEqualTo(HoldReason.UNREACHABLE);
+    }
+
+    @Test
+    void an_earlier_close_delays_no_crash_once_the_client_keeps_a_connection() {
+        shop.connection.closedByClient();
+        fleet.pass(65);
+        shop.kill();
+        fleet.pass(2);
         assertThat(shop.hold()).isEqualTo(HoldReason.CRASHED);
+    }
+
+    @Test
+    void a_second_name_that_registers_again_is_no_rival() {
+        Program twin = fleet.start(node, "BILLING", "10.0.0.1");
+        fleet.pass(1);
+        shop.renew();
+        shop.renews = false;
+        fleet.pass(1);
+        node.cancel(twin.key);
+        fleet.start(node, "BILLING", "10.0.0.1");
+        passWithoutHold(60);
+    }
+
+    @Test
+    void regular_probes_stay_within_their_budget() {
+        List<Program> many = startMany(1, 2_000);
+        many.forEach(each -> each.connection.closedByClient());
+        fleet.pass(10);
+        int before = node.ports.connects();
+
+        passWithoutHold(10);
+
+        assertThat(node.ports.connects() - before).isBetween(1_500, 2_000);
+    }
+
+    @Test
+    void the_lost_third_of_a_home_with_seven_thousand_instances_is_held_within_sixteen_seconds() {
+        List<Program> lost = startMany(1, 7_000).subList(0, 2_333);
+        fleet.pass(16);
+
+        lost.forEach(Program::losePower);
+        fleet.pass(16);
+
+        assertThat(held()).hasSize(lost.size());
     }
 
     @Test
@@ -177,15 +259,18 @@ class CrashDetectorTest {
     void a_whole_fleet_that_loses_the_node_is_not_held(Result ports) {
         shop.fallSilent(ports);
         witness.fallSilent(ports);
-        passWithoutHold(85);
-        assertThat(node.ports.connects()).isEqualTo(2);
+        shop.connection.end(ClientConnection.State.BROKEN);
+        passWithoutHold(40);
+
+        shop.setPort(Result.ACCEPTED);
+        witness.setPort(Result.ACCEPTED);
+        passWithoutHold(10);
     }
 
     @Test
-    void a_paused_process_gets_one_connect() {
+    void a_paused_process_is_not_held() {
         shop.fallSilent(Result.ACCEPTED);
         passWithoutHold(80);
-        assertThat(shop.connects()).isEqualTo(2);
     }
 
     @Test
@@ -193,7 +278,7 @@ class CrashDetectorTest {
         shop.fallSilent(Result.UNANSWERED);
         fleet.pass(25);
         node.override(shop.key, InstanceStatus.OUT_OF_SERVICE);
-        fleet.pass(8);
+        fleet.pass(10);
         assertThat(shop.hold()).isEqualTo(HoldReason.UNREACHABLE);
 
         node.clearOverride(shop.key, InstanceStatus.UP);
@@ -206,7 +291,7 @@ class CrashDetectorTest {
     @Test
     void a_refusal_proves_a_crash_only_after_a_close() {
         shop.fallSilent(Result.REFUSED);
-        fleet.pass(33);
+        fleet.pass(34);
         assertThat(shop.hold()).isEqualTo(HoldReason.UNREACHABLE);
         shop.kill();
         fleet.pass(2);
@@ -214,14 +299,14 @@ class CrashDetectorTest {
     }
 
     @Test
-    void the_address_of_a_vanished_container_counts_as_reused_once_it_is_late() {
+    void a_vanished_container_is_unreachable_until_another_one_registers_its_address() {
         shop.kill();
         shop.setPort(Result.UNANSWERED);
-        fleet.pass(4);
-        fleet.start(node, "BILLING", "10.0.0.1");
-        fleet.pass(20);
+        fleet.pass(6);
         assertThat(shop.hold()).isEqualTo(HoldReason.UNREACHABLE);
-        fleet.pass(7);
+
+        fleet.start(node, "BILLING", "10.0.0.1");
+        fleet.pass(3);
         assertThat(held()).isEqualTo(Map.of(shop.key, HoldReason.ADDRESS_REUSED));
     }
 
@@ -303,7 +388,7 @@ class CrashDetectorTest {
     }
 
     @Test
-    void behind_a_proxy_a_permitted_instance_is_held_only_when_it_is_late() {
+    void behind_a_proxy_a_permitted_instance_is_held_within_six_seconds() {
         try (LocalNode wide = LocalNode.with("health.ephemeral=true", "health.allow=10.0.0.0/8")
                 .on(node.time)
                 .start()) {
@@ -311,9 +396,7 @@ class CrashDetectorTest {
             Program proxied = fleet.start(wide, Workload.instance("SHOP", "10.0.1.1"), "10.0.0.7");
             fleet.pass(3);
             proxied.kill();
-            fleet.pass(25);
-            assertThat(proxied.hold()).isNull();
-            fleet.pass(7);
+            fleet.pass(6);
             assertThat(proxied.hold()).isEqualTo(HoldReason.UNREACHABLE);
         }
     }

@@ -6,6 +6,7 @@ import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.replication.record.HoldReason;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.liveness.crashes.Workload.Program;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.node.VirtualNode;
 import io.rollcall.server.outages.VerdictKind;
@@ -72,13 +73,61 @@ class CrashesInClusterTest {
     }
 
     @Test
-    void a_dead_host_is_skipped_at_all_nodes_within_a_minute() {
-        fleet.startWitness(cluster.node("a"));
-        fleet.start(cluster.node("b"), "SHOP", "10.0.0.2");
-        shop.renew();
-        shop.fallSilent(Result.UNANSWERED);
-        fleet.pass(60);
+    void a_dead_host_is_skipped_at_all_nodes_within_15_s_and_until_3_s_after_its_repair() {
+        fleet.start(cluster.node("a"), "SHOP", "10.0.0.2");
+        fleet.pass(3);
+        shop.losePower();
+        fleet.pass(15);
         assertListedAs("UNKNOWN");
+
+        shop.setPort(Result.ACCEPTED);
+        fleet.pass(3);
+        assertListedAs("UP");
+    }
+
+    /** The living sibling has lost its home too, so only its port can show that half of the group runs. */
+    @ParameterizedTest(name = "the node loses power: {0}")
+    @CsvSource({"false, REFUSED, 15", "true, UNANSWERED, 20"})
+    void a_dead_host_with_the_home_is_skipped_in_the_promised_time(boolean losesPower, Result port, int seconds) {
+        Program sibling = endHome(
+                losesPower
+                        ? member -> {
+                            cluster.isolate(member);
+                            member.kill();
+                        }
+                        : VirtualNode::stop,
+                port);
+        fleet.pass(seconds);
+        assertListedAs("UNKNOWN");
+        assertThat(cluster.node("b")
+                        .json("/eureka/apps/" + sibling.key)
+                        .at("/instance/status")
+                        .asText())
+                .isEqualTo("UP");
+
+        cluster.nodes().forEach(node -> node.ports.set("10.0.0.9", 8_080, Result.ACCEPTED));
+        fleet.pass(3);
+        assertListedAs("UP");
+    }
+
+    @Test
+    void the_instances_of_a_paused_home_get_no_probe() {
+        endHome(VirtualNode::pause, Result.UNANSWERED);
+        fleet.pass(25);
+        assertThat(cluster.node("b").ports.connects()).isZero();
+    }
+
+    private Program endHome(Consumer<VirtualNode> end, Result port) {
+        Program sibling = fleet.start(cluster.node("a"), "SHOP", "10.0.0.2");
+        fleet.pass(3);
+        for (LocalNode node : cluster.nodes()) {
+            node.ports.set("10.0.0.2", 8_080, Result.ACCEPTED);
+            node.ports.set("10.0.0.9", 8_080, port);
+        }
+        shop.renews = false;
+        sibling.renews = false;
+        end.accept(cluster.member("a"));
+        return sibling;
     }
 
     @ParameterizedTest

@@ -36,11 +36,12 @@ final class Workload {
         final InstanceKey key;
         private final InetAddress source;
         LocalNode node;
-        ClientConnection connection = new ClientConnection();
+        ClientConnection connection = new ClientConnection(isOn -> true);
         boolean keepsConnection = true;
         boolean renews = true;
         int intervalSeconds = 30;
         private int silentSeconds;
+        private int secondsUntilBreak;
 
         private Program(LocalNode node, Instance instance, String source) {
             this.node = node;
@@ -55,8 +56,8 @@ final class Workload {
 
         void renew() {
             silentSeconds = 0;
-            if (connection.isClosedByClient()) {
-                connection = new ClientConnection();
+            if (connection.state() != ClientConnection.State.OPEN) {
+                connection = new ClientConnection(isOn -> true);
             }
             node.registry.renew(key, OptionalLong.of(instance.lastDirtyTimestamp()), null, caller());
             if (!keepsConnection) {
@@ -71,6 +72,12 @@ final class Workload {
         void fallSilent(Result port) {
             renews = false;
             setPort(port);
+        }
+
+        /** Keepalive ends a kept connection after six seconds. */
+        void losePower() {
+            fallSilent(Result.UNANSWERED);
+            secondsUntilBreak = 6;
         }
 
         void kill() {
@@ -124,6 +131,9 @@ final class Workload {
             time.pass(Duration.ofSeconds(1));
             check.run();
             for (Program program : programs) {
+                if (--program.secondsUntilBreak == 0) {
+                    program.connection.end(ClientConnection.State.BROKEN);
+                }
                 if (++program.silentSeconds >= program.intervalSeconds && program.renews) {
                     program.renew();
                 }

@@ -186,12 +186,12 @@ class SkippingViewsTest {
     }
 
     @Test
-    void an_unreachable_instance_waits_two_thirds_of_an_interval_and_crashed_ones_do_not_count() {
+    void an_unreachable_instance_waits_five_seconds_and_crashed_ones_do_not_count() {
         put(UP, "a", "b", "c", "d");
         hold(HoldReason.CRASHED, "a", "b");
         hold(HoldReason.UNREACHABLE, "c");
 
-        pass(19);
+        pass(4);
         assertThat(skipped()).containsExactly("a", "b");
         pass(1);
         assertThat(skipped()).containsExactly("a", "b", "c");

@@ -193,8 +193,10 @@ class NetworkFaultsIT {
         shop.assertNothingLostDuring(survivors, () -> {
             killed.kill();
             shop.awaitNotCallable(dead, survivors);
-            survivors.forEach(node -> assertThat(node.get("/api/v1/protection").text())
-                    .contains("node " + killed.name() + " stopped", dead));
+            // Probes can skip the instance before its lease ends.
+            Eventually.asserted(() -> survivors.forEach(
+                    node -> assertThat(node.get("/api/v1/protection").text())
+                            .contains("node " + killed.name() + " stopped", dead)));
         });
     }
 

@@ -44,6 +44,7 @@ public final class Connections {
         listener.getTransport().setReadBufferSize(ReceivedBytes.MAX_READ);
         listener.registerAddOn((networkListener, chain) -> {
             int network = chain.indexOfType(TransportFilter.class);
+            chain.set(network, new ReadFailures());
             // Below the filter that ends idle connections, which must not see the bytes of an incomplete handshake.
             tls.ifPresent(own -> {
                 chain.add(network + 1, new TlsFilter(own.http, own.failures, clients));

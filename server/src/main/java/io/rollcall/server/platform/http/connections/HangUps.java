@@ -2,8 +2,11 @@ package io.rollcall.server.platform.http.connections;
 
 import io.rollcall.server.platform.network.ClientConnection;
 import java.io.IOException;
+import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import java.util.Optional;
+import jdk.net.ExtendedSocketOptions;
 import org.glassfish.grizzly.CloseType;
 import org.glassfish.grizzly.Connection;
 import org.glassfish.grizzly.Grizzly;
@@ -40,6 +43,10 @@ public final class HangUps extends BaseFilter {
         return CLIENT.peek(request.getConnection());
     }
 
+    static @Nullable ClientConnection clientOf(Connection<?> connection) {
+        return CLIENT.peek(connection);
+    }
+
     private static void closedByClient(Connection<?> connection) {
         ClientConnection client = CLIENT.peek(connection);
         if (client != null) {
@@ -49,14 +56,30 @@ public final class HangUps extends BaseFilter {
 
     @Override
     public NextAction handleAccept(FilterChainContext context) {
-        CLIENT.set(context.getConnection(), new ClientConnection());
+        SocketChannel socket = (SocketChannel) ((NIOConnection) context.getConnection()).getChannel();
+        CLIENT.set(context.getConnection(), new ClientConnection(isOn -> setKeepalive(socket, isOn)));
         return context.getInvokeAction();
+    }
+
+    /** The kernel then ends the connection at most 6 s after its last packet. */
+    private static boolean setKeepalive(SocketChannel socket, boolean isOn) {
+        try {
+            socket.setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, 1)
+                    .setOption(ExtendedSocketOptions.TCP_KEEPCOUNT, 3)
+                    .setOption(ExtendedSocketOptions.TCP_KEEPIDLE, 3)
+                    .setOption(StandardSocketOptions.SO_KEEPALIVE, isOn);
+            return true;
+        } catch (IOException | UnsupportedOperationException | NoClassDefFoundError closedOrMissing) {
+            return false;
+        }
     }
 
     @Override
     public NextAction handleClose(FilterChainContext context) {
-        if (context.getConnection().getCloseReason().getType() == CloseType.REMOTELY) {
-            closedByClient(context.getConnection());
+        ClientConnection client = clientOf(context.getConnection());
+        if (client != null) {
+            boolean isRemote = context.getConnection().getCloseReason().getType() == CloseType.REMOTELY;
+            client.end(isRemote ? ClientConnection.State.CLOSED_BY_CLIENT : ClientConnection.State.CLOSED_BY_NODE);
         }
         return context.getInvokeAction();
     }
@@ -65,6 +88,7 @@ public final class HangUps extends BaseFilter {
     public static void detect(Response response, NIOConnection connection) {
         response.setHeader("Connection", "close");
         ENDS_AT_INPUT.set(connection, true);
+        Optional.ofNullable(clientOf(connection)).ifPresent(ClientConnection::forbidKeepalive);
         // Queued, because the selector's thread turns reading off when it is done with the request.
         SelectorRunner selector = connection.getSelectorRunner();
         ((NIOTransport) connection.getTransport())

@@ -28,7 +28,7 @@ public final class DirectWriter extends EurekaWriter {
 
     private record Link(VirtualNode node, int starts, ClientConnection connection) {
         boolean isOpen() {
-            return !node.isDown() && node.starts() == starts;
+            return !node.isDown() && node.starts() == starts && connection.state() == ClientConnection.State.OPEN;
         }
     }
 
@@ -75,7 +75,7 @@ public final class DirectWriter extends EurekaWriter {
     }
 
     private Optional<Integer> callAndClose(VirtualNode node, BiFunction<Registry, Caller, Outcome> request) {
-        ClientConnection connection = new ClientConnection();
+        ClientConnection connection = new ClientConnection(isOn -> true);
         Optional<Integer> status = call(node, connection, request);
         close(connection);
         return status;
@@ -93,9 +93,16 @@ public final class DirectWriter extends EurekaWriter {
     private ClientConnection connectionTo(VirtualNode node) {
         if (link == null || !link.node.equals(node) || !link.isOpen()) {
             hangUp();
-            link = new Link(node, node.starts(), new ClientConnection());
+            link = new Link(node, node.starts(), new ClientConnection(isOn -> true));
         }
         return link.connection;
+    }
+
+    /** Ends the kept connection, as keepalive does for a host without power. */
+    public void breakConnection() {
+        if (link != null) {
+            link.connection.end(ClientConnection.State.BROKEN);
+        }
     }
 
     private void hangUp() {

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * node. All times are seconds.
  */
 public final class ConnectModel {
-    /** The wait for a skip after a failed connect: two thirds of a renewal interval, rounded down. */
-    public static final int WAIT = 2 * InstanceWriter.RENEWAL_SECONDS / 3;
+    /** The wait for a skip after failed connects. */
+    public static final int WAIT = 5;
 
     /** The limit from a close or from lateness until all readers know the result. */
     private static final int LIMIT = 5;
@@ -81,7 +81,7 @@ public final class ConnectModel {
     }
 
     public boolean allowsConnect() {
-        return !isSettled() || crash != null || isShared || now() - lastRequest >= LATE;
+        return !writer.keepsConnection || !isSettled() || crash != null || isShared || now() - lastRequest >= LATE;
     }
 
     /** Must precede the close of the connection. After an earlier close, the home waits for lateness. */
@@ -96,7 +96,8 @@ public final class ConnectModel {
 
     /** Another instance has renewed at its home, which shows that the network works. */
     public void otherRenewed(VirtualNode node) {
-        if (node.equals(observer) && now() - lastRequest >= LATE) {
+        boolean hasBroken = crash != null && crash.breaksConnection() && writer.keepsConnection;
+        if (node.equals(observer) && (hasBroken || now() - lastRequest >= LATE)) {
             noticedAt = Math.min(noticedAt, now());
         }
     }
@@ -128,7 +129,6 @@ public final class ConnectModel {
             return isReused && now() >= lastRequest + LATE;
         }
         boolean isClosed = writer.hasClosed();
-        return now()
-                >= (isClosed ? crashedAt : lastRequest + LATE) + (isClosed && crash.port == Result.REFUSED ? 0 : WAIT);
+        return now() >= crashedAt + (isClosed && crash.port == Result.REFUSED ? 0 : WAIT);
     }
 }

@@ -17,6 +17,11 @@ public enum Crash {
     public final boolean closesConnection;
     public final Result port;
 
+    /** Whether TCP keepalive ends a kept connection. */
+    public boolean breaksConnection() {
+        return !closesConnection && port != Result.ACCEPTED;
+    }
+
     Crash(boolean closesConnection, Result port) {
         this.closesConnection = closesConnection;
         this.port = port;
