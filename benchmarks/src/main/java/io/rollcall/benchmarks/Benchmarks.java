@@ -42,11 +42,10 @@ public final class Benchmarks {
     private Benchmarks() {}
 
     public static void main(String[] arguments) throws Exception {
-        if (arguments.length == 0) {
-            System.err.print(USAGE);
-            System.exit(2);
-        }
         try {
+            if (arguments.length == 0) {
+                throw new Flags.UsageException(USAGE.strip());
+            }
             run(arguments[0], Arrays.copyOfRange(arguments, 1, arguments.length));
         } catch (Flags.UsageException wrong) {
             System.err.println(wrong.getMessage());
@@ -70,10 +69,7 @@ public final class Benchmarks {
             case "rollout" -> RolloutCommand.run(rest);
             case "scale" -> ScaleCommand.run(rest);
             case "tls" -> TlsCommand.run(rest);
-            default -> {
-                System.err.print(USAGE);
-                System.exit(2);
-            }
+            default -> throw new Flags.UsageException(USAGE.strip());
         }
     }
 }

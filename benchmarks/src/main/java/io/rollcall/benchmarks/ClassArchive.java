@@ -10,16 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** An archive of the classes that a node loads. The start script has one from the second start of a node on. */
-public final class ClassArchive implements AutoCloseable {
+public record ClassArchive(Path folder) implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
     private static final List<String> NO_WARNINGS = List.of("-Xlog:cds=off", "-Xlog:cds+dynamic=off");
-
-    private final Path folder;
-
-    private ClassArchive(Path folder) {
-        this.folder = folder;
-    }
 
     private Path file() {
         return folder.resolve("classes.jsa");

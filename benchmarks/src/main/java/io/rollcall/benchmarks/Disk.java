@@ -1,12 +1,12 @@
 package io.rollcall.benchmarks;
 
+import io.rollcall.server.platform.files.PrivateFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
@@ -42,8 +42,8 @@ public final class Disk {
                 Files.getFileStore(directory).type(),
                 RECORD_BYTES,
                 WRITES,
-                nanos.getValueAtPercentile(50) / 1e6,
-                nanos.getValueAtPercentile(99) / 1e6);
+                Figures.millis(nanos, 50),
+                Figures.millis(nanos, 99));
     }
 
     /** Total size of all files below a directory. */
@@ -61,12 +61,6 @@ public final class Disk {
 
     /** Deletes a directory with its content. */
     public static void remove(Path directory) throws IOException {
-        List<Path> all;
-        try (Stream<Path> walk = Files.walk(directory)) {
-            all = walk.sorted(Comparator.reverseOrder()).toList();
-        }
-        for (Path path : all) {
-            Files.deleteIfExists(path);
-        }
+        PrivateFile.delete(directory);
     }
 }

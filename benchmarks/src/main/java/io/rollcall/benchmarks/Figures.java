@@ -3,6 +3,8 @@ package io.rollcall.benchmarks;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.HdrHistogram.Histogram;
 
@@ -35,6 +37,15 @@ public final class Figures {
         double size = Math.abs(number);
         return String.format(
                 Locale.ROOT, size >= 100 ? "%.0f" : size >= 10 ? "%.1f" : size >= 0.1 ? "%.2f" : "%.3f", number);
+    }
+
+    /** Returns the number that the pattern's first group finds in the output of a tool. */
+    public static double find(String output, String pattern) {
+        Matcher found = Pattern.compile(pattern).matcher(output);
+        if (!found.find()) {
+            throw new IllegalStateException("found no " + pattern + " in:\n" + output);
+        }
+        return Double.parseDouble(found.group(1));
     }
 
     public static String list(List<Double> values) {

@@ -5,6 +5,7 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
 import java.util.List;
@@ -82,26 +83,23 @@ public final class Flags {
     }
 
     private static Object value(RecordComponent component, String text) {
-        Class<?> type = component.getType();
-        if (type == int.class) {
-            return Integer.valueOf(text);
-        } else if (type == double.class) {
-            return Double.valueOf(text);
-        } else if (type == Path.class) {
-            return Path.of(text);
-        } else if (type == String.class) {
-            return text;
-        } else if (type.isEnum()) {
-            return constant(flag(component), type.getEnumConstants(), text);
+        if (!(component.getGenericType() instanceof ParameterizedType list)) {
+            return value(flag(component), component.getType(), text);
         }
-        String separator = component.getAnnotation(Default.class).separator();
-        List<String> elements = Stream.of(text.split(separator, -1))
+        return Stream.of(text.split(component.getAnnotation(Default.class).separator(), -1))
                 .map(String::strip)
                 .filter(element -> !element.isEmpty())
+                .map(element -> value(flag(component), (Class<?>) list.getActualTypeArguments()[0], element))
                 .toList();
-        return component.getGenericType().getTypeName().contains("Integer")
-                ? elements.stream().map(Integer::valueOf).toList()
-                : elements;
+    }
+
+    private static Object value(String flag, Class<?> type, String text) {
+        if (type == int.class || type == Integer.class) {
+            return Integer.valueOf(text);
+        } else if (type == Path.class) {
+            return Path.of(text);
+        }
+        return type.isEnum() ? constant(flag, type.getEnumConstants(), text) : type.cast(text);
     }
 
     /** Returns the constant that a flag's value names, such as {@code JSON_LIST} for {@code json-list}. */

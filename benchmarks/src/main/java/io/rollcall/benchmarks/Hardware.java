@@ -19,7 +19,7 @@ public final class Hardware {
                 System.getProperty("os.name"),
                 Runtime.version(),
                 ManagementFactory.getRuntimeMXBean().getInputArguments(),
-                ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
+                Figures.loadAverage());
     }
 
     private static String processor() {

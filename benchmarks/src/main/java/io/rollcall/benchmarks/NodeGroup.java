@@ -6,15 +6,14 @@ import io.rollcall.testkit.TcpProxy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -25,7 +24,7 @@ import java.util.stream.StreamSupport;
 /** Rollcall nodes on free ports of the loopback address. Waiting for all of them takes a minute at most. */
 public final class NodeGroup implements AutoCloseable {
     public static final List<String> NAMES = List.of("a", "b", "c");
-    private static final int SECRET_BYTES = 32;
+
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     private static final Pattern STANDSTILL = Pattern.compile("stood still for (\\d+) ms");
@@ -69,9 +68,7 @@ public final class NodeGroup implements AutoCloseable {
         this.names = names;
         this.links = links;
         this.extraArguments = extraArguments;
-        byte[] random = new byte[SECRET_BYTES];
-        new SecureRandom().nextBytes(random);
-        Files.writeString(secret, HexFormat.of().formatHex(random) + "\n");
+        Files.writeString(secret, UUID.randomUUID() + "\n");
         List<Integer> free = Ports.free(names.size());
         for (int i = 0; i < names.size(); i++) {
             ports.put(names.get(i), free.get(i));

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 import java.util.zip.GZIPInputStream;
 
 /** A server in its own process, called over HTTP only. */
@@ -71,8 +72,12 @@ public record Server(String name, int port, TestProcess process) implements Auto
 
     /** Waits until the server answers this path with 200. */
     public Server awaitAnswer(String path) throws IOException {
+        return awaitAnswer(path, Duration.ofMillis(5));
+    }
+
+    public Server awaitAnswer(String path, Duration interval) throws IOException {
         byte[] request = HttpConnection.get(path);
-        Pace.await(name + " to answer " + path, START, Duration.ofMillis(5), () -> {
+        Pace.await(name + " to answer " + path, START, interval, () -> {
             if (!process.isAlive()) {
                 throw new IOException(name + " ended before it answered " + path + "\n" + process.output());
             }
@@ -114,6 +119,17 @@ public record Server(String name, int port, TestProcess process) implements Auto
         } catch (IOException notYet) {
             return 503;
         }
+    }
+
+    /** The values of the metrics whose lines have this prefix. The headers are pairs of name and value. */
+    public LongStream samples(String prefix, String... headers) {
+        return HttpTarget.at(port)
+                .get("/metrics", headers)
+                .expect(200)
+                .text()
+                .lines()
+                .filter(line -> line.startsWith(prefix))
+                .mapToLong(line -> Math.round(Double.parseDouble(line.substring(line.lastIndexOf(' ')))));
     }
 
     public ProcessUsage usage() {

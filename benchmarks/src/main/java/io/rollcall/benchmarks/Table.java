@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /** A table of figures. */
@@ -34,6 +35,15 @@ public final class Table {
             row.put(columns.get(i), cells[i]);
         }
         rows.add(row);
+    }
+
+    /** Adds a row with the median of two sides, and the ratio of the first to the second. */
+    public <T> void compare(String name, List<List<T>> sides, ToDoubleFunction<T> figure) {
+        row(
+                name,
+                Spread.of(sides.get(0), figure).median(),
+                Spread.of(sides.get(1), figure).median(),
+                Spread.ofRatios(sides.get(0), sides.get(1), figure).text());
     }
 
     public String text() {

@@ -16,6 +16,13 @@ public final class TableReport {
         content.put("machine", machine);
     }
 
+    /** Prints the machine, and returns the empty report of a command. */
+    public static TableReport begin(String command, String[] arguments) {
+        String machine = Hardware.describe();
+        System.out.println(machine);
+        return new TableReport(command + " " + String.join(" ", arguments), machine);
+    }
+
     /** Records a condition of the run. */
     public void fact(String name, String value) {
         content.put(name, value);

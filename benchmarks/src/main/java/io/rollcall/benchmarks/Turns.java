@@ -30,4 +30,12 @@ public final class Turns {
         }
         return figures;
     }
+
+    /** The same, after some rounds that do not count. The window gets the numbers of all rounds. */
+    public static <S, F> List<List<F>> afterWarmUp(List<S> sides, int warmUps, int rounds, Window<S, F> window)
+            throws IOException, InterruptedException {
+        return measure(sides, warmUps + rounds, window).stream()
+                .map(figures -> figures.subList(warmUps, figures.size()))
+                .toList();
+    }
 }

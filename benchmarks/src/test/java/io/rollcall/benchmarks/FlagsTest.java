@@ -15,6 +15,7 @@ class FlagsTest {
             @Default("1,16") List<Integer> writers,
             @Default("/tmp") Path dataDir,
             @Default("usual") Fleet.Shape shape,
+            @Default("usual") List<Fleet.Shape> others,
             @Default(value = "-Xmx1g -ea", separator = " ") List<String> jvm) {}
 
     private static Given read(String... arguments) {
@@ -46,7 +47,8 @@ class FlagsTest {
         for (String[] wrong : new String[][] {{"--writer", "1"}, {"--data-dir"}}) {
             assertThatThrownBy(() -> read(wrong))
                     .hasMessageContainingAll(
-                            wrong[0], "--data-dir /tmp\n  --jvm -Xmx1g -ea\n  --shape usual\n  --writers 1,16");
+                            wrong[0],
+                            "--data-dir /tmp\n  --jvm -Xmx1g -ea\n  --others usual\n  --shape usual\n  --writers 1,16");
         }
     }
 
@@ -64,6 +66,13 @@ class FlagsTest {
         assertThat(read("--shape", "tiny").shape()).isEqualTo(Fleet.Shape.TINY);
         assertThatThrownBy(() -> read("--shape", "small"))
                 .hasMessage("--shape small: use one of usual, tiny, huge, dubbo");
+    }
+
+    @Test
+    void each_element_of_a_list_of_choices_is_checked() {
+        assertThat(read("--others", "huge, tiny").others()).containsExactly(Fleet.Shape.HUGE, Fleet.Shape.TINY);
+        assertThatThrownBy(() -> read("--others", "huge,small"))
+                .hasMessage("--others small: use one of usual, tiny, huge, dubbo");
     }
 
     @Test

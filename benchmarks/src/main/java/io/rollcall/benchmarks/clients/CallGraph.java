@@ -4,13 +4,11 @@ import io.rollcall.benchmarks.Fleet;
 import io.rollcall.benchmarks.Server;
 import io.rollcall.benchmarks.load.Load;
 import io.rollcall.benchmarks.load.LoadRequest;
-import io.rollcall.benchmarks.load.Protocol;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.LeaseTerms;
 import java.io.IOException;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -48,14 +46,11 @@ record CallGraph(Fleet fleet) {
 
     /** Registers the fleet at the nodes in turn. */
     void register(List<Server> nodes) throws IOException {
-        AtomicInteger next = new AtomicInteger();
-        try (Load load = new Load(
-                nodes.stream().map(Server::port).toList(),
+        List<Integer> ports = nodes.stream().map(Server::port).toList();
+        Load.send(
+                ports,
                 CONNECTIONS,
-                Protocol.HTTP,
-                () -> LoadRequest.register(
-                        fleet.instance(next.getAndIncrement()).withLease(LEASE)))) {
-            load.some(fleet.size());
-        }
+                fleet.size(),
+                i -> LoadRequest.register(fleet.instance(i).withLease(LEASE)));
     }
 }

@@ -1,6 +1,5 @@
 package io.rollcall.benchmarks.clients;
 
-import io.rollcall.benchmarks.Hardware;
 import io.rollcall.benchmarks.TableReport;
 import io.rollcall.benchmarks.TimeLimit;
 import java.io.IOException;
@@ -16,15 +15,13 @@ public final class ClientsCommand {
     public static void run(String[] arguments) throws IOException, InterruptedException {
         ClientsSettings settings = ClientsSettings.read(arguments);
         TimeLimit.set(LONGEST);
-        String machine = Hardware.describe();
-        System.out.println(machine);
-        TableReport report = new TableReport("clients " + String.join(" ", arguments), machine);
+        TableReport report = TableReport.begin("clients", arguments);
         Files.createDirectories(settings.out());
-        for (String part : settings.only()) {
+        for (ClientsSettings.Part part : settings.only()) {
             switch (part) {
-                case "heap" -> ClientHeap.run(settings, report);
-                case "change" -> ChangeCost.run(settings, report);
-                default -> NodeLoss.run(settings, report);
+                case HEAP -> ClientHeap.run(settings, report);
+                case CHANGE -> ChangeCost.run(settings, report);
+                case FAILOVER -> NodeLoss.run(settings, report);
             }
             report.write(settings.out().resolve("clients.json"));
         }

@@ -16,7 +16,7 @@ import java.util.Map;
  * @param seconds length of one round of changes
  */
 public record ClientsSettings(
-        @Default("heap,change,failover") List<String> only,
+        @Default("heap,change,failover") List<Part> only,
         @Default("1000,10000,100000") List<Integer> instances,
         @Default("1000") int applications,
         @Default("5000") int watchers,
@@ -26,13 +26,15 @@ public record ClientsSettings(
         @Default("server/target/rollcall.jar") Path server,
         @Default("server/reference/target/spring-eureka.classpath") Path reference,
         @Default("benchmarks/results") Path out) {
-    private static final List<String> PARTS = List.of("heap", "change", "failover");
+    enum Part {
+        HEAP,
+        CHANGE,
+        FAILOVER
+    }
 
     static ClientsSettings read(String... arguments) {
         ClientsSettings settings = Flags.read(ClientsSettings.class, List.of(arguments), Map.of());
-        if (!PARTS.containsAll(settings.only)) {
-            throw new IllegalArgumentException("--only " + settings.only + ": there are " + PARTS);
-        }
+
         if (settings.instances.stream().anyMatch(count -> count < 1 || count % 1_000 != 0)) {
             throw new IllegalArgumentException("--instances takes positive multiples of 1000");
         }

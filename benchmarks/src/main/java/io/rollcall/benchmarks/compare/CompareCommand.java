@@ -2,8 +2,10 @@ package io.rollcall.benchmarks.compare;
 
 import io.rollcall.benchmarks.Disk;
 import io.rollcall.benchmarks.Figures;
+import io.rollcall.benchmarks.Flags;
 import io.rollcall.benchmarks.Hardware;
 import io.rollcall.benchmarks.TimeLimit;
+import io.rollcall.benchmarks.compare.CompareSettings.Part;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +36,7 @@ public final class CompareCommand {
             facts(report, settings, quick, servers.reference(), String.join(" ", arguments));
             leaveOut(report, settings, quick);
             System.out.print(report.head());
-            for (String part : settings.only()) {
+            for (Part part : settings.only()) {
                 measure(part, settings, quick, servers, report);
                 report.fact("load average at the end", String.format(Locale.ROOT, "%.1f", Figures.loadAverage()));
                 report.fact("took", String.format(Locale.ROOT, "%.1f minutes", (System.nanoTime() - started) / 60e9));
@@ -53,21 +55,21 @@ public final class CompareCommand {
         }
     }
 
-    private static void measure(String part, CompareSettings settings, boolean quick, Servers servers, Report report)
+    private static void measure(Part part, CompareSettings settings, boolean quick, Servers servers, Report report)
             throws IOException, InterruptedException {
         switch (part) {
-            case "start" -> StartTime.run(settings, servers, report);
-            case "memory" -> {
+            case START -> StartTime.run(settings, servers, report);
+            case MEMORY -> {
                 if (!quick) {
                     Memory.run(settings, servers, report);
                 }
             }
-            case "node" -> {
+            case NODE -> {
                 try (OneNode node = new OneNode(settings, quick, servers, report)) {
                     node.run();
                 }
             }
-            default -> {
+            case CLUSTER -> {
                 try (TwoClusters clusters = new TwoClusters(settings, servers.reference(), report)) {
                     clusters.run(quick);
                 }
@@ -98,9 +100,9 @@ public final class CompareCommand {
     }
 
     private static void leaveOut(Report report, CompareSettings settings, boolean quick) {
-        for (String part : CompareSettings.PARTS) {
+        for (Part part : Part.values()) {
             if (!settings.only().contains(part)) {
-                report.leaveOut("all of " + part, "by --only");
+                report.leaveOut("all of " + Flags.word(part), "by --only");
             }
         }
         if (quick) {

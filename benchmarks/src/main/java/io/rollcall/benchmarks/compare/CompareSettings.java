@@ -16,7 +16,7 @@ import java.util.Map;
  * @param jvm JVM flags of each server, except where a row has its own
  */
 public record CompareSettings(
-        @Default("start,memory,node,cluster") List<String> only,
+        @Default("start,memory,node,cluster") List<Part> only,
         @Default("60") int warmUp,
         @Default("2") int seconds,
         @Default("5") int rounds,
@@ -25,15 +25,18 @@ public record CompareSettings(
         @Default("server/reference/current/target/spring-eureka.classpath") Path reference,
         @Default("benchmarks/results") Path out,
         @Default(value = "-Xmx1g", separator = " ") List<String> jvm) {
-    static final List<String> PARTS = List.of("start", "memory", "node", "cluster");
+    enum Part {
+        START,
+        MEMORY,
+        NODE,
+        CLUSTER
+    }
 
     /** @param quick whether the run skips rows that take minutes */
     static CompareSettings read(List<String> arguments, boolean quick) {
         CompareSettings settings = Flags.read(
                 CompareSettings.class, arguments, quick ? Map.of("--warm-up", "5", "--seconds", "1") : Map.of());
-        if (!PARTS.containsAll(settings.only)) {
-            throw new IllegalArgumentException("--only " + settings.only + ": there are " + PARTS);
-        }
+
         if (settings.rounds < 1 || settings.seconds < 1 || settings.warmUp < 0) {
             throw new IllegalArgumentException("--rounds and --seconds are at least 1, --warm-up at least 0");
         }

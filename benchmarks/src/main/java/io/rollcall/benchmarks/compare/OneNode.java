@@ -2,6 +2,7 @@ package io.rollcall.benchmarks.compare;
 
 import io.rollcall.benchmarks.Fleet;
 import io.rollcall.benchmarks.Server;
+import io.rollcall.benchmarks.Turns;
 import io.rollcall.benchmarks.load.Load;
 import io.rollcall.benchmarks.load.LoadRequest;
 import io.rollcall.benchmarks.load.Pressure;
@@ -67,7 +68,7 @@ final class OneNode implements AutoCloseable {
         warmUp();
         awaitShown();
         if (!quick) {
-            fullReads("1,000", defaults);
+            fullReads("1,000");
             changingReads("full read, 1,000 instances, while 10 change a second", fresh, LoadRequest.full());
             fill(LARGE);
             awaitShown();
@@ -77,7 +78,7 @@ final class OneNode implements AutoCloseable {
             renewals("renew, by the resource alone", resources);
         }
         registrations();
-        fullReads("10,000", defaults);
+        fullReads("10,000");
         changingReads("full read, 10,000 instances, while 10 change a second", fresh, LoadRequest.full());
         if (!quick) {
             oneApplication();
@@ -122,30 +123,23 @@ final class OneNode implements AutoCloseable {
         }
     }
 
-    /** Measures one window of one side. */
-    @FunctionalInterface
-    private interface Window {
-        double[] measure(Side side, Server server) throws IOException, InterruptedException;
-    }
-
     /** Measures rows. The first window of each side does not count. */
-    private void measure(List<Row> rows, PerSide<Server> servers, Window window)
-            throws IOException, InterruptedException {
+    private void measure(List<Row> rows, Turns.Window<Side, double[]> window) throws IOException, InterruptedException {
         System.err.println("measuring: " + rows.get(0).name());
         for (Side side : Side.values()) {
-            window.measure(side, servers.of(side));
+            window.measure(side, 0);
         }
         report.add(Rounds.of(rows, settings.rounds(), (side, round) -> {
             leases.renewIfDue();
-            return window.measure(side, servers.of(side));
+            return window.measure(side, round);
         }));
     }
 
     /** @param requests one supplier for each side, which continues in the next window where it stopped */
     private void closed(List<Row> rows, PerSide<Server> servers, PerSide<Supplier<LoadRequest>> requests)
             throws IOException, InterruptedException {
-        measure(rows, servers, (side, server) -> Pressure.closed(
-                        server, settings.connections(), requests.of(side), settings.window())
+        measure(rows, (side, round) -> Pressure.closed(
+                        servers.of(side), settings.connections(), requests.of(side), settings.window())
                 .figures());
     }
 
@@ -170,9 +164,9 @@ final class OneNode implements AutoCloseable {
         closed(rateAndCost("register", how), defaults, each(LoadRequest.changes(fleet)));
     }
 
-    private void fullReads(String count, PerSide<Server> servers) throws IOException, InterruptedException {
+    private void fullReads(String count) throws IOException, InterruptedException {
         String how = "GET of all instances, gzip, nothing changing, so both answer from their caches; closed" + " loop";
-        closed(rateAndCost("full read, " + count + " instances", how), servers, each(LoadRequest.full()));
+        closed(rateAndCost("full read, " + count + " instances", how), defaults, each(LoadRequest.full()));
     }
 
     private void oneApplication() throws IOException, InterruptedException {
@@ -192,12 +186,12 @@ final class OneNode implements AutoCloseable {
                 + (delta ? "; a delta covers the last 10 s, some 100 changes" : "");
         measure(
                 rateAndCost(what + (newest ? ", fresh" : ", Eureka's up to 30 s old"), how),
-                servers,
-                (side, server) -> Pressure.whileChanging(
-                                server,
+                (side, round) -> Pressure.whileChanging(
+                                servers.of(side),
                                 settings.connections(),
                                 () -> read,
-                                Objects.requireNonNull(changes.get(server.port())),
+                                Objects.requireNonNull(
+                                        changes.get(servers.of(side).port())),
                                 settings.window())
                         .figures());
     }
@@ -213,10 +207,9 @@ final class OneNode implements AutoCloseable {
         PerSide<Supplier<LoadRequest>> suppliers = each(requests);
         measure(
                 List.of(Row.less(what + ": p50", "ms", how), Row.less(what + ": p99", "ms", how)),
-                defaults,
-                (side, server) -> Row.p50AndP99(
-                        Pressure.atRate(server, settings.connections(), suppliers.of(side), rate, settings.window())
-                                .latency()));
+                (side, round) -> Row.p50AndP99(Pressure.atRate(
+                                defaults.of(side), settings.connections(), suppliers.of(side), rate, settings.window())
+                        .latency()));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.rollcall.benchmarks.compare;
 
 import io.rollcall.benchmarks.Figures;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 
@@ -17,16 +18,11 @@ final class RatioChart {
     static String of(String title, List<Result> results) {
         List<Result> shown =
                 results.stream().filter(result -> result.ratio().isPresent()).toList();
-        double most = shown.stream()
+        DoubleSummaryStatistics ratios = shown.stream()
                 .mapToDouble(result -> result.ratio().orElseThrow().median())
-                .max()
-                .orElse(1);
-        double least = shown.stream()
-                .mapToDouble(result -> result.ratio().orElseThrow().median())
-                .min()
-                .orElse(1);
-        int low = (int) Math.floor(Math.log10(Math.min(least, 1)));
-        int high = Math.max((int) Math.ceil(Math.log10(most)), 1);
+                .summaryStatistics();
+        int low = (int) Math.floor(Math.log10(Math.min(ratios.getMin(), 1)));
+        int high = (int) Math.ceil(Math.log10(Math.max(ratios.getMax(), 10)));
         double decade = (double) (WIDTH - LEFT - 90) / (high - low);
         int height = TOP + STEP * shown.size() + 40;
         StringBuilder svg = new StringBuilder(head(height, title));

@@ -138,10 +138,8 @@ public final class Reference {
     }
 
     /** Returns the command of {@link NetflixProgram}. */
-    public ProcessBuilder netflixClient(List<String> flags, String... arguments) {
-        List<String> all = new ArrayList<>(List.of("-cp", classPath, NetflixProgram.class.getName()));
-        all.addAll(List.of(arguments));
-        return Jvm.command(flags, all);
+    public ProcessBuilder netflixClient(List<String> flags, String url, String applications) {
+        return Jvm.command(flags, List.of("-cp", classPath, NetflixProgram.class.getName(), url, applications));
     }
 
     private ProcessBuilder command(List<String> flags, List<String> program, Map<String, String> properties) {

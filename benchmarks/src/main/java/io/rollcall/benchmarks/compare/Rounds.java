@@ -9,14 +9,9 @@ import java.util.stream.IntStream;
 final class Rounds {
     private Rounds() {}
 
-    /** Measures one window of one side. */
-    @FunctionalInterface
-    interface Window {
-        /** Returns one figure for each row. */
-        double[] measure(Side side, int round) throws IOException, InterruptedException;
-    }
-
-    static List<Result> of(List<Row> rows, int rounds, Window window) throws IOException, InterruptedException {
+    /** @param window returns one figure for each row */
+    static List<Result> of(List<Row> rows, int rounds, Turns.Window<Side, double[]> window)
+            throws IOException, InterruptedException {
         List<List<double[]>> seen = Turns.measure(List.of(Side.values()), rounds, (side, round) -> {
             double[] figures = window.measure(side, round);
             if (figures.length != rows.size()) {

@@ -3,6 +3,7 @@ package io.rollcall.benchmarks.compare;
 import io.rollcall.benchmarks.Figures;
 import io.rollcall.benchmarks.Fleet;
 import io.rollcall.benchmarks.Pace;
+import io.rollcall.benchmarks.Turns;
 import io.rollcall.benchmarks.load.Load;
 import io.rollcall.benchmarks.load.LoadRequest;
 import io.rollcall.benchmarks.load.Pressure;
@@ -99,7 +100,7 @@ final class TwoClusters implements AutoCloseable {
         }
     }
 
-    private void rounds(List<Row> rows, Rounds.Window window) throws IOException, InterruptedException {
+    private void rounds(List<Row> rows, Turns.Window<Side, double[]> window) throws IOException, InterruptedException {
         System.err.println("measuring: " + rows.get(0).name());
         report.add(Rounds.of(rows, settings.rounds(), (side, round) -> {
             renewIfDue();
@@ -116,11 +117,10 @@ final class TwoClusters implements AutoCloseable {
                         Row.less("registration at A to visible at B: p50", "ms", how),
                         Row.less("registration at A to visible at B: p99", "ms", how)),
                 (side, round) -> Row.p50AndP99(Visibility.ofNewcomers(
-                                clusters.of(side).a(),
-                                clusters.of(side).b(),
-                                1_000 + round * 10_000,
-                                settings.window().multipliedBy(2))
-                        .fromSent()));
+                        clusters.of(side).a(),
+                        clusters.of(side).b(),
+                        1_000 + round * 10_000,
+                        settings.window().multipliedBy(2))));
     }
 
     private void watched() throws IOException {

@@ -1,7 +1,7 @@
 package io.rollcall.benchmarks.consensus;
 
+import io.rollcall.benchmarks.Figures;
 import io.rollcall.benchmarks.Flags;
-import io.rollcall.benchmarks.Hardware;
 import io.rollcall.benchmarks.TableReport;
 import io.rollcall.benchmarks.TimeLimit;
 import java.io.IOException;
@@ -18,11 +18,8 @@ public final class ConsensusCommand {
         ConsensusSettings settings =
                 Flags.readAfterMode(ConsensusSettings.class, arguments, "writes", "failover", "restart");
         TimeLimit.set(LONGEST);
-        String machine = Hardware.describe();
-        String command = "consensus " + String.join(" ", arguments);
-        System.out.println(machine);
-        System.out.println(command + "; nodes: java " + String.join(" ", settings.flags()));
-        TableReport report = new TableReport(command, machine);
+        TableReport report = TableReport.begin("consensus", arguments);
+        Figures.say("consensus %s; nodes: java %s", String.join(" ", arguments), String.join(" ", settings.flags()));
         switch (arguments[0]) {
             case "writes" -> Writes.run(settings, report);
             case "failover" -> LeaderLoss.run(settings, report);

@@ -29,14 +29,22 @@ public record ConsensusSettings(
         @Default("") String dir,
         @Default("") String json,
         @Default("etcd") String etcd,
-        @Default("rollcall,grpc,gateway") List<String> sides,
+        @Default("rollcall,grpc,gateway") List<Side> sides,
         @Default("1,16,64") List<Integer> writers,
         @Default("600") int warmUp,
         @Default("5") int seconds,
         @Default("5") int rounds,
         @Default("20") int tries,
-        @Default("kill") String fault,
+        @Default("kill") LeaderLoss.Fault fault,
         @Default("100000") int entries) {
+    /** The last two are etcd's own protocol and its HTTP interface. */
+    enum Side {
+        ROLLCALL,
+        BEFORE,
+        GRPC,
+        GATEWAY
+    }
+
     /** The JVM flags of each node. */
     List<String> flags() throws IOException {
         return StartScript.flags(server, jvm);
@@ -44,21 +52,6 @@ public record ConsensusSettings(
 
     Path directory() {
         return Path.of(dir.isEmpty() ? System.getProperty("java.io.tmpdir") : dir);
-    }
-
-    ConsensusSettings withJvm(List<String> flags) {
-        return with(server, flags);
-    }
-
-    /** The same with the other build. */
-    ConsensusSettings withBefore() {
-        return with(before, beforeJvm.isEmpty() ? jvm : beforeJvm);
-    }
-
-    private ConsensusSettings with(Path jar, List<String> flags) {
-        return new ConsensusSettings(
-                jar, before, flags, beforeJvm, dir, json, etcd, sides, writers, warmUp, seconds, rounds, tries, fault,
-                entries);
     }
 
     Duration window() {

@@ -47,14 +47,6 @@ final class LeaderLoss {
         Fault(String command) {
             this.command = command;
         }
-
-        static Fault of(String flag) {
-            return switch (flag) {
-                case "kill" -> KILL;
-                case "freeze" -> FREEZE;
-                default -> throw new IllegalArgumentException("--fault " + flag + ": allowed are kill and freeze");
-            };
-        }
     }
 
     private LeaderLoss(RollcallGroup group, Fault fault) {
@@ -63,11 +55,12 @@ final class LeaderLoss {
     }
 
     static void run(ConsensusSettings settings, TableReport report) throws IOException {
-        Fault fault = Fault.of(settings.fault());
+        Fault fault = settings.fault();
         Disk.describe(settings.directory());
         Table table = report.table("failover", "try", "killed", "ms", "refused", "answered by");
         List<Double> millis = new ArrayList<>();
-        try (RollcallGroup group = RollcallGroup.start(settings, RollcallGroup.Members.ALL)) {
+        try (RollcallGroup group = RollcallGroup.start(
+                settings.server(), settings.jvm(), settings.directory(), RollcallGroup.Members.ALL)) {
             LeaderLoss failover = new LeaderLoss(group, fault);
             group.wake(failover.fleet.instance(0));
             for (int i = 0; i < settings.tries(); i++) {

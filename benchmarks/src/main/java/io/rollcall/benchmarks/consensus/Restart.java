@@ -38,11 +38,13 @@ final class Restart {
     private static final Map<String, String> SMALL_METADATA = Map.of("zone", "eu-central-1a");
 
     private final ConsensusSettings settings;
+    private final List<String> jvm;
     private final List<Instance> instances;
     private final Table table;
 
-    private Restart(ConsensusSettings settings, Table table) {
+    private Restart(ConsensusSettings settings, List<String> jvm, Table table) {
         this.settings = settings;
+        this.jvm = jvm;
         this.instances = Fleet.of(settings.entries()).all().stream()
                 .map(instance -> instance.withMetadata(SMALL_METADATA).withLinks(Links.NONE))
                 .toList();
@@ -52,12 +54,6 @@ final class Restart {
     /** Nodes that restart have a class archive from an earlier run. */
     static void run(ConsensusSettings settings, TableReport report) throws IOException {
         Disk.describe(settings.directory());
-        try (ClassArchive archive = ClassArchive.of(settings.server(), settings.flags())) {
-            measure(settings.withJvm(archive.with(settings.jvm())), report);
-        }
-    }
-
-    private static void measure(ConsensusSettings settings, TableReport report) throws IOException {
         Table table = report.table(
                 "restart",
                 "nodes",
@@ -68,14 +64,16 @@ final class Restart {
                 "CPU s of a node",
                 "MB on disk",
                 "load");
-        Restart restart = new Restart(settings, table);
-        restart.measure(RollcallGroup.Members.ALONE);
-        restart.measure(RollcallGroup.Members.ALL);
+        try (ClassArchive archive = ClassArchive.of(settings.server(), settings.flags())) {
+            Restart restart = new Restart(settings, archive.with(settings.jvm()), table);
+            restart.measure(RollcallGroup.Members.ALONE);
+            restart.measure(RollcallGroup.Members.ALL);
+        }
         table.print();
     }
 
     private void measure(RollcallGroup.Members members) throws IOException {
-        try (RollcallGroup group = RollcallGroup.start(settings, members)) {
+        try (RollcallGroup group = RollcallGroup.start(settings.server(), jvm, settings.directory(), members)) {
             group.wake(instances.get(0));
             fill(group);
             group.awaitLeader();

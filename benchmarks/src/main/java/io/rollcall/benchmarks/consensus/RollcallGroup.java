@@ -4,6 +4,7 @@ import io.rollcall.benchmarks.Disk;
 import io.rollcall.benchmarks.Fleet;
 import io.rollcall.benchmarks.NodeGroup;
 import io.rollcall.benchmarks.Server;
+import io.rollcall.benchmarks.StartScript;
 import io.rollcall.benchmarks.load.Load;
 import io.rollcall.benchmarks.load.LoadRequest;
 import io.rollcall.benchmarks.load.Protocol;
@@ -43,8 +44,8 @@ final class RollcallGroup implements Group {
     }
 
     /** Starts the nodes and waits until they are connected. There are no persistent entries yet. */
-    static RollcallGroup start(ConsensusSettings settings, Members members) throws IOException {
-        Path directory = Files.createTempDirectory(settings.directory(), "rollcall-data-");
+    static RollcallGroup start(Path jar, List<String> jvm, Path below, Members members) throws IOException {
+        Path directory = Files.createTempDirectory(below, "rollcall-data-");
         List<Integer> ports = Ports.free(NodeGroup.NAMES.size());
         List<String> names = members == Members.ALONE ? NodeGroup.NAMES.subList(0, 1) : NodeGroup.NAMES;
         Function<String, List<String>> extraArguments = name -> {
@@ -56,7 +57,7 @@ final class RollcallGroup implements Group {
             return arguments;
         };
         NodeGroup cluster = new NodeGroup(
-                        settings.server(), settings.flags(), names, NodeGroup.Links.DIRECT, extraArguments)
+                        jar, StartScript.flags(jar, jvm), names, NodeGroup.Links.DIRECT, extraArguments)
                 .start(names);
         // Connected nodes may still wait for persistent entries, and answer no reads before.
         for (Server node : cluster.nodes()) {

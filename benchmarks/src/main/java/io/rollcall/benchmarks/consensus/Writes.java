@@ -2,12 +2,16 @@ package io.rollcall.benchmarks.consensus;
 
 import io.rollcall.benchmarks.Disk;
 import io.rollcall.benchmarks.Figures;
+import io.rollcall.benchmarks.Fleet;
 import io.rollcall.benchmarks.Spread;
 import io.rollcall.benchmarks.Table;
 import io.rollcall.benchmarks.TableReport;
 import io.rollcall.benchmarks.Turns;
+import io.rollcall.benchmarks.consensus.ConsensusSettings.Side;
+import io.rollcall.benchmarks.load.Protocol;
 import io.rollcall.benchmarks.load.UnexpectedAnswerException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,14 +31,8 @@ import org.HdrHistogram.Histogram;
  * <p>etcd has two sides: its native protocol, gRPC, and its JSON gateway. The gateway uses HTTP, like
  * Rollcall, and forwards each request over gRPC within the process.
  */
-final class Writes {
+record Writes(ConsensusSettings settings) {
     private static final Duration WARM_UP_PART = Duration.ofSeconds(10);
-
-    private final ConsensusSettings settings;
-
-    private Writes(ConsensusSettings settings) {
-        this.settings = settings;
-    }
 
     static void run(ConsensusSettings settings, TableReport report) throws IOException, InterruptedException {
         Disk.describe(settings.directory());
@@ -43,22 +41,26 @@ final class Writes {
                 Workload.value(Contender.FLEET.instance(0)).length, Contender.FLEET.size());
         List<Group> groups = new ArrayList<>();
         List<Contender> sides = new ArrayList<>();
+        Writes writes = new Writes(settings);
         try {
-            if (settings.sides().contains("rollcall")) {
-                sides.add(Contender.rollcall(start(settings, groups)));
+            if (settings.sides().contains(Side.ROLLCALL)) {
+                sides.add(writes.start("Rollcall", settings.server(), settings.jvm(), groups));
             }
-            if (settings.sides().contains("before")) {
-                sides.add(Contender.before(start(settings.withBefore(), groups)));
+            if (settings.sides().contains(Side.BEFORE)) {
+                List<String> jvm = settings.beforeJvm().isEmpty() ? settings.jvm() : settings.beforeJvm();
+                sides.add(writes.start("Rollcall before", settings.before(), jvm, groups));
             }
-            if (settings.sides().contains("grpc") || settings.sides().contains("gateway")) {
+            if (settings.sides().contains(Side.GRPC) || settings.sides().contains(Side.GATEWAY)) {
                 Figures.say("%s", EtcdGroup.version(settings.etcd()));
                 EtcdGroup etcd = EtcdGroup.start(settings.etcd(), settings.directory());
                 groups.add(etcd);
-                sides.add(Contender.grpc(etcd));
-                sides.add(Contender.gateway(etcd));
+                if (settings.sides().contains(Side.GRPC)) {
+                    sides.add(new Contender("etcd, gRPC", etcd, Protocol.GRPC, Workload.calls(Contender.FLEET)));
+                }
+                if (settings.sides().contains(Side.GATEWAY)) {
+                    sides.add(new Contender("etcd, gateway", etcd, Protocol.HTTP, Workload.gateway(Contender.FLEET)));
+                }
             }
-            sides.removeIf(side -> !settings.sides().contains(side.flag()));
-            Writes writes = new Writes(settings);
             writes.measure(sides, report, "of new nodes");
             for (Contender side : sides) {
                 if (side.group() instanceof RollcallGroup) {
@@ -73,11 +75,11 @@ final class Writes {
         }
     }
 
-    private static RollcallGroup start(ConsensusSettings settings, List<Group> groups) throws IOException {
-        RollcallGroup started = RollcallGroup.start(settings, RollcallGroup.Members.ALL);
-        groups.add(started);
-        started.wake(Contender.FLEET.instance(0));
-        return started;
+    private Contender start(String name, Path jar, List<String> jvm, List<Group> groups) throws IOException {
+        RollcallGroup group = RollcallGroup.start(jar, jvm, settings.directory(), RollcallGroup.Members.ALL);
+        groups.add(group);
+        group.wake(Contender.FLEET.instance(0));
+        return new Contender(name, group, Protocol.HTTP, Workload.persistent(Contender.FLEET.all(), Fleet.DIRTY));
     }
 
     private void measure(List<Contender> sides, TableReport report, String when)
@@ -86,14 +88,8 @@ final class Writes {
                 "writes " + when, "writers", "side", "writes/s", "p50 ms", "p99 ms", "CPU µs a write", "load");
         Table ratios = report.table("ratios " + when, "writers", "ratio of", "rate", "from", "to", "p50", "p99", "CPU");
         for (int writers : settings.writers()) {
-            // The first window of each side does not count.
-            List<List<WriteWindow>> seen = Turns.measure(
-                            sides,
-                            settings.rounds() + 1,
-                            (side, round) -> WriteWindow.of(side, writers, settings.window()))
-                    .stream()
-                    .map(windows -> windows.subList(1, windows.size()))
-                    .toList();
+            List<List<WriteWindow>> seen = Turns.afterWarmUp(
+                    sides, 1, settings.rounds(), (side, round) -> WriteWindow.of(side, writers, settings.window()));
             for (int i = 0; i < sides.size(); i++) {
                 add(figures, writers, sides.get(i), seen.get(i));
             }

@@ -1,7 +1,6 @@
 package io.rollcall.benchmarks.crashes;
 
 import io.rollcall.benchmarks.Flags;
-import io.rollcall.benchmarks.Hardware;
 import io.rollcall.benchmarks.TableReport;
 import io.rollcall.benchmarks.TimeLimit;
 import java.io.IOException;
@@ -15,9 +14,7 @@ public final class CrashesCommand {
     public static void run(String[] arguments) throws IOException, InterruptedException {
         CrashesSettings settings = Flags.readAfterMode(CrashesSettings.class, arguments, "kill", "cost");
         TimeLimit.set(Duration.ofMinutes(30));
-        String machine = Hardware.describe();
-        System.out.println(machine);
-        TableReport report = new TableReport("crashes " + String.join(" ", arguments), machine);
+        TableReport report = TableReport.begin("crashes", arguments);
         if (arguments[0].equals("kill")) {
             MassKill.run(settings, report);
         } else {

@@ -5,7 +5,6 @@ import io.rollcall.benchmarks.Fleet;
 import io.rollcall.benchmarks.NodeGroup;
 import io.rollcall.benchmarks.Pace;
 import io.rollcall.benchmarks.Server;
-import io.rollcall.benchmarks.Spread;
 import io.rollcall.benchmarks.StartScript;
 import io.rollcall.benchmarks.Table;
 import io.rollcall.benchmarks.TableReport;
@@ -188,13 +187,12 @@ final class DetectionCost {
     /** Uses only the last rounds, because the earlier ones warm up the nodes. */
     private void row(String name, List<List<Double>> figures) {
         int end = figures.get(0).size();
-        List<Double> now = figures.get(0).subList(end - settings.rounds(), end);
-        List<Double> before = figures.get(1).subList(end - settings.rounds(), end);
-        table.row(
+        table.compare(
                 name,
-                Spread.of(now).median(),
-                Spread.of(before).median(),
-                Spread.ofRatios(now, before, Double::doubleValue).text());
+                figures.stream()
+                        .map(rounds -> rounds.subList(end - settings.rounds(), end))
+                        .toList(),
+                Double::doubleValue);
         System.err.println("measured: " + name);
     }
 

@@ -17,17 +17,8 @@ enum Gauge {
         this.prefix = prefix;
     }
 
-    long at(List<Server> nodes) throws IOException {
-        long sum = 0;
-        for (Server node : nodes) {
-            sum += node.read("/metrics")
-                    .text()
-                    .lines()
-                    .filter(line -> line.startsWith(prefix))
-                    .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' '))))
-                    .sum();
-        }
-        return sum;
+    long at(List<Server> nodes) {
+        return nodes.stream().flatMapToLong(node -> node.samples(prefix)).sum();
     }
 
     void await(List<Server> nodes, int sum) throws IOException {

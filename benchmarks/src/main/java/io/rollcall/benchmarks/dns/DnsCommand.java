@@ -4,7 +4,6 @@ import io.rollcall.benchmarks.Disk;
 import io.rollcall.benchmarks.Figures;
 import io.rollcall.benchmarks.Flags;
 import io.rollcall.benchmarks.Flags.Default;
-import io.rollcall.benchmarks.Hardware;
 import io.rollcall.benchmarks.Server;
 import io.rollcall.benchmarks.Spread;
 import io.rollcall.benchmarks.StartScript;
@@ -19,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Lets dnsperf query a node and dnsmasq in turns. Both serve the same records, and must be on the PATH. */
@@ -45,8 +43,7 @@ public final class DnsCommand {
 
     public static void run(String[] arguments) throws IOException, InterruptedException {
         DnsSettings settings = Flags.read(DnsSettings.class, List.of(arguments), Map.of());
-        String machine = Hardware.describe();
-        System.out.println(machine);
+        TableReport report = TableReport.begin("dns", arguments);
         SampleZone zone = new SampleZone(settings.applications(), settings.instances());
         Path folder = Files.createTempDirectory("rollcall-benchmark-");
         List<Integer> ports = Ports.free(2);
@@ -58,7 +55,6 @@ public final class DnsCommand {
                 Server dnsmasq = startDnsmasq(zone, folder, ports.get(1))) {
             zone.registerAt(node);
             zone.requireSameAnswers(ports.get(0), ports.get(1));
-            TableReport report = new TableReport("dns " + String.join(" ", arguments), machine);
             List<Responder> sides = List.of(new Responder(node, ports.get(0)), new Responder(dnsmasq, ports.get(1)));
             compare(settings, sides, zone, folder, report);
             report.write(Files.createDirectories(settings.out()).resolve("dns.json"));
@@ -144,10 +140,6 @@ public final class DnsCommand {
     }
 
     private static double figure(String report, String label) {
-        Matcher number = Pattern.compile(label + " +([0-9.]+)").matcher(report);
-        if (!number.find()) {
-            throw new IllegalStateException("the report of dnsperf lacks '" + label + "':\n" + report);
-        }
-        return Double.parseDouble(number.group(1));
+        return Figures.find(report, label + " +([0-9.]+)");
     }
 }

@@ -3,7 +3,6 @@ package io.rollcall.benchmarks.footprint;
 import io.rollcall.benchmarks.Disk;
 import io.rollcall.benchmarks.Flags;
 import io.rollcall.benchmarks.Fleet;
-import io.rollcall.benchmarks.Hardware;
 import io.rollcall.benchmarks.Pace;
 import io.rollcall.benchmarks.Spread;
 import io.rollcall.benchmarks.Table;
@@ -13,19 +12,22 @@ import io.rollcall.benchmarks.load.Load;
 import io.rollcall.benchmarks.load.LoadRequest;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestProcess;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Type;
 
 /**
  * Compares three Rollcall nodes with three nodes of Consul or of another build. It measures the command-line tools, the
@@ -62,9 +64,7 @@ public final class FootprintCommand {
 
     public static void run(String[] arguments) throws IOException, InterruptedException {
         FootprintSettings settings = Flags.read(FootprintSettings.class, List.of(arguments), Map.of());
-        String machine = Hardware.describe();
-        System.out.println(machine);
-        TableReport report = new TableReport("footprint " + String.join(" ", arguments), machine);
+        TableReport report = TableReport.begin("footprint", arguments);
         boolean isConsul = settings.before().isEmpty();
         String other = isConsul ? "Consul" : "before";
         Table table = report.table("Beside " + other, "less is better", "Rollcall", other, "Rollcall / " + other);
@@ -198,14 +198,10 @@ public final class FootprintCommand {
 
     /** Asks for the A records of one service, one query at a time. */
     private static long query(RunningCluster cluster, Duration time) throws IOException {
-        ByteArrayOutputStream message = new ByteArrayOutputStream();
-        message.writeBytes(new byte[] {0, 1, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0}); // The header, with one question.
-        for (String label : List.of(service(), "service", cluster.product.domain(), "")) {
-            message.write(label.length());
-            message.writeBytes(label.getBytes(StandardCharsets.US_ASCII));
-        }
-        message.writeBytes(new byte[] {0, 1, 0, 1}); // Type A, class IN.
-        DatagramPacket question = new DatagramPacket(message.toByteArray(), message.size());
+        Name name = Name.fromString(service() + ".service." + cluster.product.domain(), Name.root);
+        byte[] message =
+                Message.newQuery(Record.newRecord(name, Type.A, DClass.IN)).toWire();
+        DatagramPacket question = new DatagramPacket(message, message.length);
         byte[] answer = new byte[512];
         long queries = 0;
         try (DatagramSocket socket = new DatagramSocket()) {
@@ -223,10 +219,8 @@ public final class FootprintCommand {
     }
 
     private static double medianMillis(ProcessBuilder command) {
-        double[] times = new double[COMMAND_RUNS];
-        Arrays.setAll(times, run -> millis(command));
-        Arrays.sort(times);
-        return times[COMMAND_RUNS / 2];
+        return Spread.of(Collections.nCopies(COMMAND_RUNS, command), FootprintCommand::millis)
+                .median();
     }
 
     private static double millis(ProcessBuilder command) {

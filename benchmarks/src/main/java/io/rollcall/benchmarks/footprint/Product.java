@@ -57,7 +57,7 @@ sealed interface Product {
     static LoadRequest request(String method, String path, String body) {
         String text = method + " " + path + " HTTP/1.1\r\nHost: localhost\r\nContent-Length: "
                 + body.getBytes(StandardCharsets.UTF_8).length + "\r\n\r\n" + body;
-        return new LoadRequest(path, text.getBytes(StandardCharsets.UTF_8), 200, true);
+        return new LoadRequest(path, text.getBytes(StandardCharsets.UTF_8), 200);
     }
 
     /** The start script keeps its class archives in {@code cache}. */

@@ -1,13 +1,8 @@
 package io.rollcall.benchmarks.footprint;
 
-import io.rollcall.benchmarks.Pace;
-import io.rollcall.benchmarks.ProcessUsage;
+import io.rollcall.benchmarks.Server;
 import io.rollcall.benchmarks.footprint.Product.Member;
-import io.rollcall.testkit.TestProcess;
 import java.io.IOException;
-import java.net.HttpURLConnection;
-import java.net.Proxy;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,7 +13,7 @@ import java.util.List;
 final class RunningCluster implements AutoCloseable {
     final Product product;
     private final List<Member> members;
-    private final List<TestProcess> processes = new ArrayList<>();
+    private final List<Server> nodes = new ArrayList<>();
 
     RunningCluster(Product product, int size) {
         this.product = product;
@@ -30,30 +25,13 @@ final class RunningCluster implements AutoCloseable {
         Path folder = Files.createTempDirectory(parent, "cluster");
         long begin = System.nanoTime();
         for (Member member : members) {
-            processes.add(
-                    TestProcess.start(product.node(member, members, folder).redirectErrorStream(true), line -> {}));
+            ProcessBuilder program = product.node(member, members, folder).redirectErrorStream(true);
+            nodes.add(Server.start(member.url(), member.http(), program));
         }
-        for (Member member : members) {
-            Pace.await(member.url() + " is ready", Duration.ofMinutes(2), Duration.ofMillis(50), () -> isReady(member));
+        for (Server node : nodes) {
+            node.awaitAnswer(product.readyPath(), Duration.ofMillis(50));
         }
         return (System.nanoTime() - begin) / 1e9;
-    }
-
-    private boolean isReady(Member member) {
-        TestProcess process = processes.get(members.indexOf(member));
-        if (!process.isAlive()) {
-            throw new IllegalStateException("a node has ended: " + process.output());
-        }
-        try {
-            HttpURLConnection http = (HttpURLConnection)
-                    URI.create(member.url() + product.readyPath()).toURL().openConnection(Proxy.NO_PROXY);
-            http.setReadTimeout(10_000);
-            int status = http.getResponseCode();
-            http.disconnect();
-            return status == 200;
-        } catch (IOException notYet) {
-            return false;
-        }
     }
 
     Member first() {
@@ -62,25 +40,23 @@ final class RunningCluster implements AutoCloseable {
 
     /** Processor time of all nodes so far. */
     long cpuMillis() {
-        return processes.stream()
-                .mapToLong(process -> new ProcessUsage(process.pid()).cpuMillis())
-                .sum();
+        return Server.cpuMillis(nodes);
     }
 
     /** Mean resident memory of a node. */
     double residentMib() {
-        return processes.stream()
-                .mapToDouble(process -> new ProcessUsage(process.pid()).residentMib())
+        return nodes.stream()
+                .mapToDouble(node -> node.usage().residentMib())
                 .average()
                 .orElseThrow();
     }
 
     void stop() {
-        processes.forEach(TestProcess::stop);
+        nodes.forEach(node -> node.process().stop());
     }
 
     @Override
     public void close() {
-        processes.forEach(TestProcess::close);
+        nodes.forEach(node -> node.process().close());
     }
 }

@@ -6,7 +6,6 @@ import io.rollcall.benchmarks.Disk;
 import io.rollcall.benchmarks.Figures;
 import io.rollcall.benchmarks.Flags;
 import io.rollcall.benchmarks.Flags.Default;
-import io.rollcall.benchmarks.Hardware;
 import io.rollcall.benchmarks.Pace;
 import io.rollcall.benchmarks.Server;
 import io.rollcall.benchmarks.Spread;
@@ -53,8 +52,7 @@ public final class KubernetesCommand {
     public static void run(String[] arguments) throws IOException, GeneralSecurityException {
         KubernetesSettings settings = Flags.read(KubernetesSettings.class, List.of(arguments), Map.of());
         KubernetesCommand command = new KubernetesCommand(settings);
-        String machine = Hardware.describe();
-        System.out.println(machine);
+        TableReport report = TableReport.begin("kubernetes", arguments);
         Path folder = Files.createTempDirectory("rollcall-benchmark-");
         TestAuthority authority = TestAuthority.create(folder, "kubernetes");
         Path token = Files.writeString(folder.resolve("token"), "any");
@@ -68,7 +66,6 @@ public final class KubernetesCommand {
                         "--fallback=public=+pods",
                         "--remotes-poll=200ms",
                         "--data-dir=" + folder.resolve("data"))) {
-            TableReport report = new TableReport("kubernetes " + String.join(" ", arguments), machine);
             command.measure(node, report);
             report.write(Files.createDirectories(settings.out()).resolve("kubernetes.json"));
         } finally {

@@ -157,21 +157,17 @@ final class Comparison implements AutoCloseable {
     private List<List<Pressure.Cost>> measureCancels() throws IOException, InterruptedException {
         LoadRequest[] cancels = LoadRequest.scattered(settings.fleet(), LoadRequest::cancel);
         int rounds = settings.rounds();
-        return Turns.measure(servers, 2 * rounds, (server, round) -> {
-                    Pressure.Cost cost = Pressure.once(server, settings.connections(), cancels);
-                    // New processes, an hour apart, so that they are no crash loop.
-                    long now = Fleet.DIRTY + Duration.ofHours(1 + round).toMillis();
-                    Load.send(
-                            server.port(),
-                            settings.connections(),
-                            LoadRequest.scattered(
-                                    settings.fleet(),
-                                    instance -> LoadRequest.register(instance.withLastDirtyTimestamp(now))));
-                    return cost;
-                })
-                .stream()
-                .map(windows -> windows.subList(rounds, 2 * rounds))
-                .toList();
+        return Turns.afterWarmUp(servers, rounds, rounds, (server, round) -> {
+            Pressure.Cost cost = Pressure.once(server, settings.connections(), cancels);
+            // New processes, an hour apart, so that they are no crash loop.
+            long now = Fleet.DIRTY + Duration.ofHours(1 + round).toMillis();
+            Load.send(
+                    server.port(),
+                    settings.connections(),
+                    LoadRequest.scattered(
+                            settings.fleet(), instance -> LoadRequest.register(instance.withLastDirtyTimestamp(now))));
+            return cost;
+        });
     }
 
     private static <T> void compare(String what, List<List<T>> costs, ToDoubleFunction<T> figure) {
@@ -214,18 +210,16 @@ final class Comparison implements AutoCloseable {
     private List<List<Pressure.Cost>> measure(List<Way> ways) throws IOException, InterruptedException {
         Duration time = Duration.ofSeconds(settings.seconds());
         int rounds = settings.rounds();
-        return Turns.measure(
-                        ways,
-                        2 * rounds,
-                        (way, round) -> Pressure.closed(
-                                way.server,
-                                way.protocol,
-                                settings.connections(),
-                                way.requests,
-                                round < rounds ? time.dividedBy(2) : time))
-                .stream()
-                .map(windows -> windows.subList(rounds, 2 * rounds))
-                .toList();
+        return Turns.afterWarmUp(
+                ways,
+                rounds,
+                rounds,
+                (way, round) -> Pressure.closed(
+                        way.server,
+                        way.protocol,
+                        settings.connections(),
+                        way.requests,
+                        round < rounds ? time.dividedBy(2) : time));
     }
 
     @Override

@@ -19,7 +19,10 @@ abstract sealed class Exchange permits HttpExchange, GrpcExchange {
     private @Nullable SelectionKey key;
     LoadRequest request = LoadRequest.NONE;
     long bodyLength;
-    private long intendedNanos;
+    long dueNanos;
+
+    /** The connection that the same sender uses after this one. */
+    Exchange next = this;
 
     Exchange(int port) throws IOException {
         channel = SocketChannel.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
@@ -27,9 +30,9 @@ abstract sealed class Exchange permits HttpExchange, GrpcExchange {
         channel.configureBlocking(false);
     }
 
-    /** Registers the connection with a selector. {@code attachment} is attached to its key. */
-    void register(Selector selector, Object attachment) throws IOException {
-        key = channel.register(selector, SelectionKey.OP_READ, attachment);
+    /** Registers the connection with a selector. This object is attached to its key. */
+    void register(Selector selector) throws IOException {
+        key = channel.register(selector, SelectionKey.OP_READ, this);
     }
 
     SelectionKey key() {
@@ -41,11 +44,11 @@ abstract sealed class Exchange permits HttpExchange, GrpcExchange {
      *
      * @param due when the request was due; latency counts from then
      */
-    void begin(LoadRequest next, long due) throws IOException {
-        request = next;
-        intendedNanos = due;
+    void begin(LoadRequest request, long due) throws IOException {
+        this.request = request;
+        dueNanos = due;
         bodyLength = 0;
-        send(next.bytes());
+        send(request.bytes());
     }
 
     /** Sends the bytes of the next request. */
@@ -53,10 +56,6 @@ abstract sealed class Exchange permits HttpExchange, GrpcExchange {
 
     /** Reads and writes what the connection is ready for. Returns true once the answer is complete. */
     abstract boolean advance() throws IOException;
-
-    long intendedNanos() {
-        return intendedNanos;
-    }
 
     void close() throws IOException {
         channel.close();

@@ -24,8 +24,8 @@ final class GrpcExchange extends Exchange {
     }
 
     @Override
-    void register(Selector selector, Object attachment) throws IOException {
-        super.register(selector, attachment);
+    void register(Selector selector) throws IOException {
+        super.register(selector);
         write();
     }
 

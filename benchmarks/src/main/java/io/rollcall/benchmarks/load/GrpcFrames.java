@@ -1,6 +1,7 @@
 package io.rollcall.benchmarks.load;
 
 import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.Map;
  */
 public final class GrpcFrames {
     public static final int HEAD = 9;
+    private static final int STREAM_AT = 5;
     public static final int DATA = 0;
     public static final int HEADERS = 1;
     static final int RESET = 3;
@@ -40,7 +42,8 @@ public final class GrpcFrames {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         out.writeBytes("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
         out.writeBytes(frame(SETTINGS, 0, new byte[0]));
-        out.writeBytes(frame(WINDOW_UPDATE, 0, integer(WIDE_WINDOW)));
+        out.writeBytes(frame(
+                WINDOW_UPDATE, 0, ByteBuffer.allocate(4).putInt(WIDE_WINDOW).array()));
         return out.toByteArray();
     }
 
@@ -59,24 +62,19 @@ public final class GrpcFrames {
             text(headers, header.getKey());
             text(headers, header.getValue());
         }
-        ByteArrayOutputStream data = new ByteArrayOutputStream();
-        data.write(0);
-        data.writeBytes(integer(message.length));
-        data.writeBytes(message);
+        ByteBuffer data = ByteBuffer.allocate(5 + message.length)
+                .put((byte) 0)
+                .putInt(message.length)
+                .put(message);
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         out.writeBytes(frame(HEADERS, END_HEADERS, headers.toByteArray()));
-        out.writeBytes(frame(DATA, END_STREAM, data.toByteArray()));
+        out.writeBytes(frame(DATA, END_STREAM, data.array()));
         return out.toByteArray();
     }
 
     /** Sets the stream number in both frames of a call. */
     public static void number(byte[] call, int stream) {
-        number(call, 0, stream);
-        number(call, HEAD + length(call, 0), stream);
-    }
-
-    private static void number(byte[] bytes, int frame, int stream) {
-        System.arraycopy(integer(stream), 0, bytes, frame + 5, Integer.BYTES);
+        ByteBuffer.wrap(call).putInt(STREAM_AT, stream).putInt(HEAD + length(call, 0) + STREAM_AT, stream);
     }
 
     /** Turns a call into the first message of a stream. */
@@ -90,19 +88,17 @@ public final class GrpcFrames {
     }
 
     private static int length(byte[] bytes, int frame) {
-        return (bytes[frame] & 0xff) << 16 | (bytes[frame + 1] & 0xff) << 8 | (bytes[frame + 2] & 0xff);
+        return ByteBuffer.wrap(bytes).getInt(frame) >>> 8;
     }
 
     /** Encodes a frame of the connection itself. */
     public static byte[] frame(int kind, int flags, byte[] content) {
-        byte[] frame = new byte[HEAD + content.length];
-        frame[0] = (byte) (content.length >> 16);
-        frame[1] = (byte) (content.length >> 8);
-        frame[2] = (byte) content.length;
-        frame[3] = (byte) kind;
-        frame[4] = (byte) flags;
-        System.arraycopy(content, 0, frame, HEAD, content.length);
-        return frame;
+        return ByteBuffer.allocate(HEAD + content.length)
+                .putInt((content.length << 8) | kind)
+                .put((byte) flags)
+                .putInt(0)
+                .put(content)
+                .array();
     }
 
     /** Encodes a Protobuf field with bytes. */
@@ -123,9 +119,5 @@ public final class GrpcFrames {
         }
         out.write(bytes.length);
         out.writeBytes(bytes);
-    }
-
-    private static byte[] integer(int value) {
-        return new byte[] {(byte) (value >> 24), (byte) (value >> 16), (byte) (value >> 8), (byte) value};
     }
 }

@@ -6,12 +6,11 @@ import java.nio.channels.Selector;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.HdrHistogram.Histogram;
 
@@ -27,40 +26,26 @@ public final class Load implements AutoCloseable {
     private static final int DIGITS = 3;
 
     private final Selector selector = Selector.open();
-    private final List<SenderConnection> senders = new ArrayList<>();
+    private final List<Exchange> senders = new ArrayList<>();
 
-    private final List<SenderConnection> connections = new ArrayList<>();
+    private final List<Exchange> connections = new ArrayList<>();
     private final Supplier<LoadRequest> requests;
     private Duration timeout = Duration.ofSeconds(20);
     private long lastNanos;
 
-    /** A connection of a sender. The sender uses its connections in turn. */
-    private static final class SenderConnection {
-        final Exchange exchange;
-        SenderConnection next = this;
-
-        SenderConnection(Exchange exchange) {
-            this.exchange = exchange;
-        }
-    }
-
     /**
      * The figures of a load.
      *
-     * @param requests number of answered requests, including those without latency
      * @param bytes total length of the answers' bodies
-     * @param latencies nanoseconds, by request name, of the requests that count
+     * @param latency nanoseconds of each request
      */
-    public record Result(long requests, double seconds, long bytes, Map<String, Histogram> latencies) {
-        public double perSecond() {
-            return requests / seconds;
+    public record Result(double seconds, long bytes, Histogram latency) {
+        public long requests() {
+            return latency.getTotalCount();
         }
 
-        /** Latency of all requests that count. */
-        public Histogram latency() {
-            Histogram all = new Histogram(MAX_LATENCY, DIGITS);
-            latencies.values().forEach(all::add);
-            return all;
+        public double perSecond() {
+            return requests() / seconds;
         }
     }
 
@@ -78,10 +63,10 @@ public final class Load implements AutoCloseable {
             throws IOException {
         this.requests = requests;
         for (int i = 0; i < senderCount; i++) {
-            List<SenderConnection> ring = new ArrayList<>();
+            List<Exchange> ring = new ArrayList<>();
             for (int k = 0; k < ports.size(); k++) {
-                SenderConnection connection = new SenderConnection(protocol.open(ports.get((i + k) % ports.size())));
-                connection.exchange.register(selector, connection);
+                Exchange connection = protocol.open(ports.get((i + k) % ports.size()));
+                connection.register(selector);
                 ring.add(connection);
             }
             for (int k = 0; k < ring.size(); k++) {
@@ -100,8 +85,15 @@ public final class Load implements AutoCloseable {
 
     /** Sends each request once, in a closed loop. */
     public static void send(int port, int connectionCount, LoadRequest... requests) throws IOException {
-        try (Load load = new Load(port, connectionCount, inTurns(requests))) {
-            load.some(requests.length);
+        send(List.of(port), connectionCount, requests.length, number -> requests[number]);
+    }
+
+    /** Creates and sends the requests from 0 to {@code count} - 1, to the servers in turn. */
+    public static void send(List<Integer> ports, int senderCount, int count, IntFunction<LoadRequest> request)
+            throws IOException {
+        AtomicInteger next = new AtomicInteger();
+        try (Load load = new Load(ports, senderCount, Protocol.HTTP, () -> request.apply(next.getAndIncrement()))) {
+            load.some(count);
         }
     }
 
@@ -131,19 +123,19 @@ public final class Load implements AutoCloseable {
         lastNanos = started;
         long begun = 0;
         int inFlight = 0;
-        for (SenderConnection connection : senders) {
+        for (Exchange connection : senders) {
             if (begun < most) {
-                connection.exchange.begin(requests.get(), System.nanoTime());
+                connection.begin(requests.get(), System.nanoTime());
                 begun++;
                 inFlight++;
             }
         }
         while (inFlight > 0) {
-            for (SenderConnection done : select(1_000)) {
+            for (Exchange done : select(1_000)) {
                 long now = System.nanoTime();
-                tally.add(done.exchange, now);
+                tally.add(done, now);
                 if (begun < most && now - started < nanos) {
-                    done.next.exchange.begin(requests.get(), now);
+                    done.next.begin(requests.get(), now);
                     begun++;
                 } else {
                     inFlight--;
@@ -156,7 +148,7 @@ public final class Load implements AutoCloseable {
     /** Sends requests at a fixed rate, each by the next idle sender. */
     public Result atRate(double perSecond, Duration time) throws IOException {
         Tally tally = new Tally();
-        ArrayDeque<SenderConnection> idle = new ArrayDeque<>(senders);
+        ArrayDeque<Exchange> idle = new ArrayDeque<>(senders);
         long started = System.nanoTime();
         lastNanos = started;
         long count = (long) (perSecond * time.toNanos() / 1e9);
@@ -165,7 +157,7 @@ public final class Load implements AutoCloseable {
             long due = started + (long) (begun / perSecond * 1e9);
             long now = System.nanoTime();
             while (begun < count && due <= now && !idle.isEmpty()) {
-                idle.remove().exchange.begin(requests.get(), due);
+                idle.remove().begin(requests.get(), due);
                 begun++;
                 due = started + (long) (begun / perSecond * 1e9);
             }
@@ -174,8 +166,8 @@ public final class Load implements AutoCloseable {
                 // A selector waits in whole milliseconds, and a busy loop would take a processor from the server.
                 LockSupport.parkNanos(Math.min(wait, MILLISECOND / 10));
             }
-            for (SenderConnection done : select(Math.max(wait / MILLISECOND, 0))) {
-                tally.add(done.exchange, System.nanoTime());
+            for (Exchange done : select(Math.max(wait / MILLISECOND, 0))) {
+                tally.add(done, System.nanoTime());
                 idle.add(done.next);
             }
         }
@@ -183,7 +175,7 @@ public final class Load implements AutoCloseable {
     }
 
     /** Waits and returns the connections whose answers are complete. */
-    private List<SenderConnection> select(long millis) throws IOException {
+    private List<Exchange> select(long millis) throws IOException {
         int ready = millis == 0 ? selector.selectNow() : selector.select(millis);
         if (ready == 0) {
             if (System.nanoTime() - lastNanos > timeout.toNanos()) {
@@ -192,11 +184,11 @@ public final class Load implements AutoCloseable {
             return List.of();
         }
         lastNanos = System.nanoTime();
-        List<SenderConnection> done = new ArrayList<>(ready);
+        List<Exchange> done = new ArrayList<>(ready);
         for (Iterator<SelectionKey> keys = selector.selectedKeys().iterator(); keys.hasNext(); ) {
-            SenderConnection connection = (SenderConnection) keys.next().attachment();
+            Exchange connection = (Exchange) keys.next().attachment();
             keys.remove();
-            if (connection.exchange.advance()) {
+            if (connection.advance()) {
                 done.add(connection);
             }
         }
@@ -204,29 +196,23 @@ public final class Load implements AutoCloseable {
     }
 
     private static final class Tally {
-        private final Map<String, Histogram> latencies = new HashMap<>();
-        private long requests;
+        private final Histogram latency = new Histogram(MAX_LATENCY, DIGITS);
         private long bytes;
 
         void add(Exchange done, long now) {
-            requests++;
             bytes += done.bodyLength;
-            if (done.request.counted()) {
-                latencies
-                        .computeIfAbsent(done.request.name(), name -> new Histogram(MAX_LATENCY, DIGITS))
-                        .recordValue(Math.max(now - done.intendedNanos(), 0));
-            }
+            latency.recordValue(Math.max(now - done.dueNanos, 0));
         }
 
         Result result(long nanos) {
-            return new Result(requests, nanos / 1e9, bytes, latencies);
+            return new Result(nanos / 1e9, bytes, latency);
         }
     }
 
     @Override
     public void close() throws IOException {
-        for (SenderConnection connection : connections) {
-            connection.exchange.close();
+        for (Exchange connection : connections) {
+            connection.close();
         }
         selector.close();
     }

@@ -14,11 +14,10 @@ import java.util.function.Supplier;
  * @param name name for reports
  * @param bytes must not be modified
  * @param expected the only status that counts as success
- * @param counted whether its latency is recorded
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-public record LoadRequest(String name, byte[] bytes, int expected, boolean counted) {
-    static final LoadRequest NONE = new LoadRequest("nothing", new byte[0], 0, false);
+public record LoadRequest(String name, byte[] bytes, int expected) {
+    static final LoadRequest NONE = new LoadRequest("nothing", new byte[0], 0);
 
     /** The headers of a Java client. */
     private static final String COMMON = String.join(
@@ -33,7 +32,7 @@ public record LoadRequest(String name, byte[] bytes, int expected, boolean count
     public static LoadRequest renew(Instance instance) {
         byte[] bytes = ascii("PUT " + path(instance) + "?status=UP&lastDirtyTimestamp=" + instance.lastDirtyTimestamp()
                 + COMMON + "Content-Length: 0\r\n\r\n");
-        return new LoadRequest("renew", bytes, 200, true);
+        return new LoadRequest("renew", bytes, 200);
     }
 
     public static LoadRequest register(Instance instance) {
@@ -70,7 +69,7 @@ public record LoadRequest(String name, byte[] bytes, int expected, boolean count
         bytes.writeBytes(ascii("POST " + path + headers + "Content-Type: application/json\r\nContent-Length: "
                 + body.length + "\r\n\r\n"));
         bytes.writeBytes(body);
-        return new LoadRequest(name, bytes.toByteArray(), expected, true);
+        return new LoadRequest(name, bytes.toByteArray(), expected);
     }
 
     /** A unary gRPC call whose message has byte fields, numbered from 1. */
@@ -79,12 +78,12 @@ public record LoadRequest(String name, byte[] bytes, int expected, boolean count
         for (int i = 0; i < fields.length; i++) {
             GrpcFrames.field(message, i + 1, fields[i]);
         }
-        return new LoadRequest(name, GrpcFrames.call(method, message.toByteArray()), 0, true);
+        return new LoadRequest(name, GrpcFrames.call(method, message.toByteArray()), 0);
     }
 
     /** Same as this request, with other bytes. */
     public LoadRequest withBytes(byte[] other) {
-        return new LoadRequest(name, other, expected, counted);
+        return new LoadRequest(name, other, expected);
     }
 
     /** Same as this request, with one more header line. */
@@ -106,22 +105,18 @@ public record LoadRequest(String name, byte[] bytes, int expected, boolean count
     }
 
     private static LoadRequest get(String name, String path) {
-        return new LoadRequest(name, ascii("GET " + path + COMMON + "\r\n"), 200, true);
+        return new LoadRequest(name, ascii("GET " + path + COMMON + "\r\n"), 200);
     }
 
     /** Returns a read by a program that is no Eureka client. */
     public static LoadRequest read(String path, String accepted) {
         String head = "GET " + path + " HTTP/1.1\r\nHost: localhost\r\nAccept: " + accepted;
-        return new LoadRequest(path, ascii(head + "\r\nAccept-Encoding: gzip\r\n\r\n"), 200, true);
+        return new LoadRequest(path, ascii(head + "\r\nAccept-Encoding: gzip\r\n\r\n"), 200);
     }
 
     public static LoadRequest cancel(Instance instance) {
         byte[] bytes = ascii("DELETE " + path(instance) + COMMON + "\r\n");
-        return new LoadRequest("cancel", bytes, 200, true);
-    }
-
-    LoadRequest uncounted() {
-        return new LoadRequest(name, bytes, expected, false);
+        return new LoadRequest("cancel", bytes, 200);
     }
 
     private static byte[] ascii(String text) {
@@ -176,12 +171,12 @@ public record LoadRequest(String name, byte[] bytes, int expected, boolean count
         return () -> register(changes.get());
     }
 
-    /** Reads with a change as every tenth request; the latency of changes does not count. */
+    /** Reads with a change as every tenth request. */
     static LoadRequest[] readsAmongChanges(LoadRequest read, Fleet fleet) {
         LoadRequest[] changes = changes(fleet);
         LoadRequest[] mixed = new LoadRequest[changes.length * 10];
         for (int i = 0; i < mixed.length; i++) {
-            mixed[i] = i % 10 == 0 ? changes[i / 10].uncounted() : read;
+            mixed[i] = i % 10 == 0 ? changes[i / 10] : read;
         }
         return mixed;
     }

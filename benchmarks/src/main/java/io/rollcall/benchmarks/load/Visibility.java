@@ -44,11 +44,11 @@ public final class Visibility {
     }
 
     /**
-     * Registers new instances and cancels them afterwards.
+     * Registers new instances, cancels them afterwards, and returns their times in nanoseconds.
      *
      * @param first number of the first instance: above 1,000 and not used by another window
      */
-    public static Visibility ofNewcomers(Server writeAt, Server readAt, int first, Duration time)
+    public static Histogram ofNewcomers(Server writeAt, Server readAt, int first, Duration time)
             throws IOException, InterruptedException {
         int count = (int) (RATE * time.toMillis() / 1e3);
         List<Instance> instances = IntStream.range(first, first + count)
@@ -59,7 +59,7 @@ public final class Visibility {
         Callable<Boolean> task = () -> visibility.writeAndFollow(started, instances);
         ParallelTasks.run(Collections.nCopies(THREADS, task));
         Load.send(writeAt.port(), 4, instances.stream().map(LoadRequest::cancel).toArray(LoadRequest[]::new));
-        return visibility;
+        return visibility.fromSent;
     }
 
     private boolean writeAndFollow(long started, List<Instance> instances) throws IOException {
@@ -95,9 +95,5 @@ public final class Visibility {
             }
             Pace.pause(passed < FAST_POLLING_NANOS ? FAST_POLL : SLOW_POLL);
         }
-    }
-
-    public Histogram fromSent() {
-        return fromSent;
     }
 }

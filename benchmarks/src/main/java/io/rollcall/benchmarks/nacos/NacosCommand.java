@@ -4,7 +4,6 @@ import io.rollcall.benchmarks.Disk;
 import io.rollcall.benchmarks.Figures;
 import io.rollcall.benchmarks.Flags;
 import io.rollcall.benchmarks.Flags.Default;
-import io.rollcall.benchmarks.Hardware;
 import io.rollcall.benchmarks.Pace;
 import io.rollcall.benchmarks.ProcessUsage;
 import io.rollcall.benchmarks.Server;
@@ -29,9 +28,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
-import java.util.function.ToDoubleFunction;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Compares a node with a Nacos server that runs on this machine, is newly started, and needs no login. */
@@ -70,8 +66,7 @@ public record NacosCommand(NacosSettings settings) {
                     "--pid must be the process id of the Nacos server at " + settings.address());
         }
         URI nacos = URI.create("http://" + settings.address());
-        String machine = Hardware.describe();
-        System.out.println(machine);
+        TableReport report = TableReport.begin("nacos", arguments);
         int port = Ports.freePair(1_000);
         Path folder = Files.createTempDirectory("rollcall-benchmark-");
         try (Server node = Server.rollcall(
@@ -81,7 +76,6 @@ public record NacosCommand(NacosSettings settings) {
                 "--data-dir=" + folder)) {
             node.awaitListening();
             node.awaitAnswer("/health/ready");
-            TableReport report = new TableReport("nacos " + String.join(" ", arguments), machine);
             new NacosCommand(settings)
                     .compare(
                             List.of(
@@ -97,13 +91,13 @@ public record NacosCommand(NacosSettings settings) {
     private void compare(List<Target> sides, Table table) throws IOException, InterruptedException {
         // First, because the garbage of the other measurements enlarges the heaps.
         List<List<Footprint>> memory = Turns.measure(sides, 1, (side, round) -> footprint(side));
-        row(table, "resident MiB with " + settings.connections() + " connections", memory, Footprint::residentMib);
-        row(table, "live heap MiB with them", memory, Footprint::heapMib);
+        table.compare("resident MiB with " + settings.connections() + " connections", memory, Footprint::residentMib);
+        table.compare("live heap MiB with them", memory, Footprint::heapMib);
         // A busy server closes connections whose answer to its detection request it reads too late.
-        row(table, "connections still open then", memory, Footprint::open);
+        table.compare("connections still open then", memory, Footprint::open);
 
         List<List<Double>> delays = Turns.measure(sides, settings.rounds(), (side, round) -> pushMillis(side, round));
-        row(table, "ms from a change to a subscriber, median", delays, Double::doubleValue);
+        table.compare("ms from a change to a subscriber, median", delays, Double::doubleValue);
 
         List<List<NacosConnection>> writers = sides.stream()
                 .map(side -> Stream.generate(() -> side.connect(push -> {}))
@@ -116,18 +110,10 @@ public record NacosCommand(NacosSettings settings) {
                 settings.rounds(),
                 (side, round) -> writes(side, writers.get(sides.indexOf(side)), settings.seconds()));
         writers.forEach(all -> all.forEach(NacosConnection::close));
-        row(table, "registrations a second", writes, Writes::perSecond);
-        row(table, "CPU µs a registration", writes, Writes::cpuMicros);
+        table.compare("registrations a second", writes, Writes::perSecond);
+        table.compare("CPU µs a registration", writes, Writes::cpuMicros);
         table.print();
         Figures.say("Load average: %.1f", Figures.loadAverage());
-    }
-
-    private static <T> void row(Table table, String name, List<List<T>> sides, ToDoubleFunction<T> figure) {
-        table.row(
-                name,
-                Spread.of(sides.get(0), figure).median(),
-                Spread.of(sides.get(1), figure).median(),
-                Spread.ofRatios(sides.get(0), sides.get(1), figure).text());
     }
 
     /** Each connection registers one instance, and subscribes to another service. */
@@ -146,19 +132,11 @@ public record NacosCommand(NacosSettings settings) {
             long stillOpen = open.stream().filter(each -> !each.hasEnded()).count();
             return new Footprint(
                     residentMib,
-                    number(side.usage().jcmd("GC.class_histogram"), "Total\\s+\\d+\\s+(\\d+)") / MIB,
+                    Figures.find(side.usage().jcmd("GC.class_histogram"), "Total\\s+\\d+\\s+(\\d+)") / MIB,
                     stillOpen);
         } finally {
             open.forEach(NacosConnection::close);
         }
-    }
-
-    private static double number(String text, String pattern) {
-        Matcher found = Pattern.compile(pattern).matcher(text);
-        if (!found.find()) {
-            throw new IllegalStateException("found no " + pattern + " in:\n" + text);
-        }
-        return Double.parseDouble(found.group(1));
     }
 
     /** Measures from the start of a registration to the arrival of its push at another connection. */

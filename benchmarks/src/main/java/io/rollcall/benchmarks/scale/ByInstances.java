@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /** Measures one node with growing numbers of instances: heap per instance, and the cost of requests. */
@@ -92,11 +91,7 @@ final class ByInstances {
     }
 
     private static void fill(Server server, Fleet fleet, int from, int to) throws IOException {
-        AtomicInteger next = new AtomicInteger(from);
-        try (Load load = new Load(
-                server.port(), CONNECTIONS, () -> LoadRequest.register(instance(fleet, next.getAndIncrement())))) {
-            load.some(to - from);
-        }
+        Load.send(List.of(server.port()), CONNECTIONS, to - from, i -> LoadRequest.register(instance(fleet, from + i)));
     }
 
     private static void ask(Server server) throws IOException {

@@ -10,12 +10,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.xbill.DNS.Rcode;
 
 /** Compares a fleet with one ten times as large, by the CPU time that a node uses for small requests and while idle. */
 final class ByStates {
-    static final String ALL = "normal,held,remembered,failed-over,joined";
 
     /** The number of requests to send before the clock is read again. */
     private static final int BATCH = 100;
@@ -45,9 +43,7 @@ final class ByStates {
                 "µs of CPU with " + size,
                 "µs of CPU with " + 10 * size,
                 "ratio");
-        List<FleetNode.State> states =
-                settings.states().stream().map(ByStates::state).toList();
-        for (FleetNode.State state : states) {
+        for (FleetNode.State state : settings.states()) {
             System.err.println("measuring the state " + state.label);
             try (FleetNode small = new FleetNode(settings.server(), size, state);
                     FleetNode large = new FleetNode(settings.server(), 10 * size, state)) {
@@ -68,23 +64,14 @@ final class ByStates {
         }
     }
 
-    private static FleetNode.State state(String name) {
-        return Stream.of(FleetNode.State.values())
-                .filter(state -> state.name().replace('_', '-').equalsIgnoreCase(name))
-                .findAny()
-                .orElseThrow(() -> new IllegalArgumentException("--states " + name + ": there are " + ALL));
-    }
-
     private static void measure(ScaleSettings settings, List<FleetNode> nodes, BiConsumer<String, List<Double>> row)
             throws IOException, InterruptedException {
         for (Work work : WORK) {
             Turns.Window<FleetNode, Double> window = (node, round) -> micros(node, work.batch, settings.window());
-            // The first round only warms the nodes up, so the median leaves it out.
             row.accept(
                     work.name,
-                    Turns.measure(nodes, 1 + settings.rounds(), window).stream()
-                            .map(rounds ->
-                                    Spread.of(rounds.subList(1, rounds.size())).median())
+                    Turns.afterWarmUp(nodes, 1, settings.rounds(), window).stream()
+                            .map(rounds -> Spread.of(rounds).median())
                             .toList());
         }
         Pace.pause(settings.window());

@@ -22,7 +22,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
@@ -133,14 +132,11 @@ final class FleetNode implements AutoCloseable {
 
     private void register(String prefix, int count, IntFunction<Instance> instances, LeaseTerms terms)
             throws IOException {
-        AtomicInteger next = new AtomicInteger();
-        try (Load load = new Load(
-                port,
+        Load.send(
+                List.of(port),
                 CONNECTIONS,
-                () -> LoadRequest.register(
-                        prefix, instances.apply(next.getAndIncrement()).withLease(terms)))) {
-            load.some(count);
-        }
+                count,
+                i -> LoadRequest.register(prefix, instances.apply(i).withLease(terms)));
     }
 
     /** Waits until the node has reached the state to be measured, and fails if that takes too long. */
@@ -150,21 +146,13 @@ final class FleetNode implements AutoCloseable {
                 "the state " + state.label,
                 PATIENCE,
                 Duration.ofSeconds(1),
-                () -> gauge("registry_instances_held") == crashed()
-                        && gauge("registry_instances_remembered") == (state == State.REMEMBERED ? fleet.size() : 0)
+                () -> server.samples("registry_instances_held").sum() == crashed()
+                        && server.samples("registry_instances_remembered").sum()
+                                == (state == State.REMEMBERED ? fleet.size() : 0)
                         && (state != State.FAILED_OVER
                                 || server.read(applicationPath() + "/ranking")
                                         .text()
                                         .contains("CURRENT_FALLBACK")));
-    }
-
-    private long gauge(String name) throws IOException {
-        return server.read("/metrics")
-                .text()
-                .lines()
-                .filter(line -> line.startsWith(name))
-                .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' '))))
-                .sum();
     }
 
     private String applicationPath() {

@@ -1,7 +1,6 @@
 package io.rollcall.benchmarks.scale;
 
 import io.rollcall.benchmarks.Flags;
-import io.rollcall.benchmarks.Hardware;
 import io.rollcall.benchmarks.TableReport;
 import io.rollcall.benchmarks.TimeLimit;
 import java.io.IOException;
@@ -19,15 +18,12 @@ public final class ScaleCommand {
     public static void run(String[] arguments) throws IOException, InterruptedException {
         ScaleSettings settings = Flags.read(ScaleSettings.class, List.of(arguments), Map.of());
         TimeLimit.set(LONGEST);
-        String machine = Hardware.describe();
-        System.out.println(machine);
-        TableReport report = new TableReport("scale " + String.join(" ", arguments), machine);
+        TableReport report = TableReport.begin("scale", arguments);
         Files.createDirectories(settings.out());
-        for (String part : settings.only()) {
+        for (ScaleSettings.Part part : settings.only()) {
             switch (part) {
-                case "instances" -> ByInstances.run(settings, report);
-                case "states" -> ByStates.run(settings, report);
-                default -> throw new IllegalArgumentException("--only " + part + ": there are instances and states");
+                case INSTANCES -> ByInstances.run(settings, report);
+                case STATES -> ByStates.run(settings, report);
             }
             report.write(settings.out().resolve("scale.json"));
         }

@@ -10,15 +10,20 @@ import java.util.List;
  * measures the idle CPU time for {@code rest} seconds.
  */
 public record ScaleSettings(
-        @Default("instances,states") List<String> only,
+        @Default("instances,states") List<Part> only,
         @Default("1000,10000,100000,1000000") List<Integer> instances,
-        @Default(ByStates.ALL) List<String> states,
+        @Default("normal,held,remembered,failed-over,joined") List<FleetNode.State> states,
         @Default("10000") int fleet,
         @Default("60") int rest,
         @Default("5") int rounds,
         @Default("2") int seconds,
         @Default("server/target/rollcall.jar") Path server,
         @Default("benchmarks/results") Path out) {
+    enum Part {
+        INSTANCES,
+        STATES
+    }
+
     Duration window() {
         return Duration.ofSeconds(seconds);
     }

@@ -10,7 +10,6 @@ import io.rollcall.benchmarks.TableReport;
 import io.rollcall.benchmarks.load.Load;
 import io.rollcall.benchmarks.load.LoadRequest;
 import io.rollcall.benchmarks.load.Pressure;
-import io.rollcall.testkit.HttpTarget;
 import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestIdentity;
 import java.io.IOException;
@@ -143,13 +142,7 @@ final class Move {
     }
 
     private LongStream samples(Server node, String name) {
-        return HttpTarget.at(node.port())
-                .get("/metrics", "Authorization", setup.logins.passwordHeader())
-                .expect(200)
-                .text()
-                .lines()
-                .filter(line -> line.startsWith(name))
-                .mapToLong(line -> Math.round(Double.parseDouble(line.substring(line.lastIndexOf(' ')))));
+        return node.samples(name, "Authorization", setup.logins.passwordHeader());
     }
 
     /** The nodes run with {@code nice}, because real clients do not wait for the CPUs of their registry. */

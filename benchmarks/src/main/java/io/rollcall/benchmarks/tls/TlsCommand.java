@@ -1,7 +1,6 @@
 package io.rollcall.benchmarks.tls;
 
 import io.rollcall.benchmarks.Flags;
-import io.rollcall.benchmarks.Hardware;
 import io.rollcall.benchmarks.TableReport;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,9 +11,7 @@ public final class TlsCommand {
 
     public static void run(String[] arguments) throws IOException, InterruptedException {
         TlsSettings settings = Flags.readAfterMode(TlsSettings.class, arguments, "connections", "arrival", "move");
-        String machine = Hardware.describe();
-        System.out.println(machine);
-        TableReport report = new TableReport("tls " + String.join(" ", arguments), machine);
+        TableReport report = TableReport.begin("tls", arguments);
         try (SecuredSetup setup = new SecuredSetup(settings)) {
             switch (arguments[0]) {
                 case "connections" -> new NewConnections(setup).measure(report);

@@ -78,7 +78,7 @@ class ReportTest {
                 .isEqualTo(5);
         assertThat(CompareSettings.read(List.of(), false).warmUp()).isEqualTo(60);
         assertThatThrownBy(() -> CompareSettings.read(List.of("--only", "nothing"), false))
-                .hasMessageContaining("there are");
+                .hasMessage("--only nothing: use one of start, memory, node, cluster");
         assertThatThrownBy(() -> CompareSettings.read(List.of("--rounds", "0"), false))
                 .hasMessageContaining("at least 1");
     }

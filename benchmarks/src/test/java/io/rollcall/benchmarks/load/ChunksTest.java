@@ -42,7 +42,7 @@ class ChunksTest {
     @Test
     void both_clients_read_consecutive_chunked_answers() throws IOException {
         String text = "0123456789".repeat(50_000);
-        LoadRequest get = new LoadRequest("read", HttpConnection.get("/"), 200, true);
+        LoadRequest get = new LoadRequest("read", HttpConnection.get("/"), 200);
         try (JdkServer server = new JdkServer(exchange -> {
                     exchange.sendResponseHeaders(200, 0);
                     exchange.getResponseBody().write(text.getBytes(StandardCharsets.US_ASCII));

@@ -35,8 +35,8 @@ class LoadTest {
         servers.forEach(JdkServer::close);
     }
 
-    private static LoadRequest get(String name, boolean counted) {
-        return new LoadRequest(name, HttpConnection.get("/"), 200, counted);
+    private static LoadRequest get(String name) {
+        return new LoadRequest(name, HttpConnection.get("/"), 200);
     }
 
     @Test
@@ -47,7 +47,7 @@ class LoadTest {
             ports.add(server(200, counter));
         }
 
-        try (Load load = new Load(ports, 1, Protocol.HTTP, () -> get("read", true)).timeout(PATIENCE)) {
+        try (Load load = new Load(ports, 1, Protocol.HTTP, () -> get("read")).timeout(PATIENCE)) {
             load.some(30);
         }
 
@@ -55,28 +55,25 @@ class LoadTest {
     }
 
     @Test
-    void latencies_are_recorded_by_name_for_requests_that_count() throws IOException {
-        AtomicInteger turn = new AtomicInteger();
-        List<LoadRequest> requests = List.of(get("read", true), get("change", false), get("delta", true));
-        int port = server(200, new AtomicInteger());
+    void a_fixed_rate_records_the_latency_of_each_request() throws IOException {
+        AtomicInteger asked = new AtomicInteger();
+        int port = server(200, asked);
 
         Load.Result result;
-        try (Load load = new Load(port, 2, () -> requests.get(turn.getAndIncrement() % 3)).timeout(PATIENCE)) {
+        try (Load load = new Load(port, 2, () -> get("read")).timeout(PATIENCE)) {
             result = load.atRate(30e6, Duration.ofNanos(1_000));
         }
 
         assertThat(result.requests()).isEqualTo(30);
-        assertThat(result.latencies()).containsOnlyKeys("read", "delta");
-        assertThat(result.latencies()).hasEntrySatisfying("read", read -> assertThat(read.getTotalCount())
-                .isEqualTo(10));
-        assertThat(result.latency().getTotalCount()).isEqualTo(20);
+        assertThat(asked).hasValue(30);
+        assertThat(result.latency().getTotalCount()).isEqualTo(30);
     }
 
     @Test
     void an_unexpected_status_ends_the_load() throws IOException {
         int port = server(503, new AtomicInteger());
 
-        try (Load load = new Load(port, 1, () -> get("read", true)).timeout(PATIENCE)) {
+        try (Load load = new Load(port, 1, () -> get("read")).timeout(PATIENCE)) {
             assertThatThrownBy(() -> load.some(1))
                     .isInstanceOfSatisfying(UnexpectedAnswerException.class, wrong -> assertThat(wrong.status())
                             .isEqualTo(503))
