@@ -242,9 +242,9 @@ public final class Commands {
     /** The parser accepts the settings of a node before any command, but only some commands read them. */
     private static void warnOfSettings(ParseResult root, CommandLine command, Console console) {
         String advice = command.getCommandSpec().findOption("--at") == null ? "" : "; name the node with --at";
-        root.matchedOptions().forEach(setting -> console.err()
-                .println("rollcall: " + setting.longestName() + " has no effect before " + command.getCommandName()
-                        + advice));
+        root.matchedOptions()
+                .forEach(setting -> console.warn(
+                        setting.longestName() + " has no effect before " + command.getCommandName() + advice));
     }
 
     /** Returns one line about wrong arguments. The usage is left out, because it would push the line off the screen. */

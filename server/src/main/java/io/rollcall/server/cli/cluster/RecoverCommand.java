@@ -86,7 +86,7 @@ final class RecoverCommand implements Subcommand {
                     .println(member.id() + " becomes the only member of a new group, " + cluster
                             + ".\nIts old files stay in " + old + ".");
             if (!yes && !isConfirmed(console)) {
-                console.err().println("rollcall: nothing was changed, because the answer was not yes");
+                console.warn("nothing was changed, because the answer was not yes");
                 return 1;
             }
             List<Member> invited = members.stream()

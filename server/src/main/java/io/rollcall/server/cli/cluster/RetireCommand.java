@@ -46,9 +46,8 @@ public final class RetireCommand extends NodeCommand {
         if (retired.unconfirmed().isEmpty()) {
             return 0;
         }
-        console.err()
-                .println("rollcall: these nodes may still report the outage: "
-                        + Words.printable(String.join(", ", retired.unconfirmed())) + "; look at rollcall cluster");
+        console.warn("these nodes may still report the outage: " + String.join(", ", retired.unconfirmed())
+                + "; look at rollcall cluster");
         return UNCONFIRMED;
     }
 }

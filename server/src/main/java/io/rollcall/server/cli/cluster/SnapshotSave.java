@@ -76,9 +76,8 @@ final class SnapshotSave extends NodeCommand {
                     + " --namespace " + chosen + " to snapshot restore");
         }
         if (chosen != null || connection.ofVariable() != null) {
-            console.err()
-                    .println("rollcall: a backup contains all namespaces, so this command ignores "
-                            + (chosen != null ? "the namespace public" : "ROLLCALL_NAMESPACE"));
+            console.warn("a backup contains all namespaces, so this command ignores "
+                    + (chosen != null ? "the namespace public" : "ROLLCALL_NAMESPACE"));
         }
     }
 

@@ -2,6 +2,7 @@ package io.rollcall.server.cli.console;
 
 import io.rollcall.server.api.Documents;
 import io.rollcall.server.platform.logging.ControlCharacters;
+import io.rollcall.server.platform.logging.Words;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -47,6 +48,11 @@ public record Console(
     /** Prints a tree, a record, or a list or map of records as indented JSON. */
     public void printJson(Object document) {
         out.println(Documents.tree(document).toPrettyString());
+    }
+
+    /** Prints one line to {@code err}, after the name of the program. The text may contain names from users. */
+    public void warn(String text) {
+        err.println("rollcall: " + Words.printable(text));
     }
 
     /** Returns the time since {@code startNanos} of the monotonic clock. */

@@ -117,9 +117,8 @@ public final class ExportCommand implements Subcommand {
         NacosTarget target = target(nodes, console);
         // This first request fails with a clear message if the URL or login is wrong. It also finds a working node.
         if (nodes.ask("GET", "applications").path("applications").isEmpty()) {
-            console.err()
-                    .println("rollcall: namespace " + nodes.namespace()
-                            + " has no instances at Rollcall; rollcall namespaces lists the others");
+            console.warn("namespace " + nodes.namespace()
+                    + " has no instances at Rollcall; rollcall namespaces lists the others");
         }
         return follows && !dryRun ? follow(nodes, target, console) : copyOnce(nodes, target, console);
     }
@@ -226,9 +225,8 @@ public final class ExportCommand implements Subcommand {
         boolean fillsNewNamespace =
                 !follows && !takesImported && imported.stream().anyMatch(target::takes) && target.isNew(imported);
         if (fillsNewNamespace) {
-            console.err()
-                    .println("rollcall: including imported instances, because namespace " + target.namespace()
-                            + " has no instances of its own at Nacos");
+            console.warn("including imported instances, because namespace " + target.namespace()
+                    + " has no instances of its own at Nacos");
         }
         // After a failure, the export restarts at the next server. That is safe, because it skips existing copies.
         return target.atAnyServer(0, server -> {

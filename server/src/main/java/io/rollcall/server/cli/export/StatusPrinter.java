@@ -2,7 +2,6 @@ package io.rollcall.server.cli.export;
 
 import io.rollcall.server.api.Documents;
 import io.rollcall.server.cli.console.Console;
-import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.protocol.nacos.mapping.ServiceName;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -38,10 +37,9 @@ final class StatusPrinter {
         if (!hasWarned && !denied.isEmpty()) {
             hasWarned = true;
             String first = Collections.min(denied.stream().map(ServiceName::vip).toList());
-            console.err()
-                    .println("rollcall: this Nacos login may not write persistent copies, so services such as "
-                            + Words.printable(first) + " get ephemeral ones, which end with this command."
-                            + " For persistent copies, log in as an administrator");
+            console.warn("this Nacos login may not write persistent copies, so services such as "
+                    + first + " get ephemeral ones, which end with this command."
+                    + " For persistent copies, log in as an administrator");
         }
     }
 
@@ -54,7 +52,7 @@ final class StatusPrinter {
         status.problems().stream()
                 .filter(problem -> !known.contains(problem))
                 .limit(MAX_PROBLEMS)
-                .forEach(problem -> console.err().println("rollcall: " + Words.printable(problem)));
+                .forEach(console::warn);
         String time = console.wall().instant().atZone(ZoneId.systemDefault()).format(TIME);
         console.out().println(json ? Documents.tree(status).toString() : time + "  " + status.line());
         printed = status;

@@ -3,7 +3,6 @@ package io.rollcall.server.cli.instances;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.outages.VerdictDocument;
-import io.rollcall.server.platform.logging.Words;
 
 /** The warnings of the commands that stop calls without the checks of {@code maintenance}. None changes an exit code. */
 record DeploymentWarnings(Console console) {
@@ -12,18 +11,14 @@ record DeploymentWarnings(Console console) {
         node.findDetail(NodeClient.path("applications", app, "verdict"), VerdictDocument.class)
                 .filter(verdict -> verdict.up() == 0)
                 .ifPresent(
-                        verdict -> warn(
+                        verdict -> console.warn(
                                 "no living instance of " + app
                                         + " is left; for deployments, use rollcall maintenance on, which refuses to take the last one"));
     }
 
     void notInService(String what) {
-        warn(
+        console.warn(
                 what
                         + " is not in service; for deployments, use rollcall maintenance on and off, which wait for the new process");
-    }
-
-    private void warn(String text) {
-        console.err().println("rollcall: " + Words.printable(text));
     }
 }

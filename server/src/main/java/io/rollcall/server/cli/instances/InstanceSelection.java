@@ -74,7 +74,7 @@ final class InstanceSelection {
         } else {
             print(found, console.out());
         }
-        notes.forEach(note -> console.err().println("rollcall: " + Words.printable(note)));
+        notes.forEach(console::warn);
         return 0;
     }
 

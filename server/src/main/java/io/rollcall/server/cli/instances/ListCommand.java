@@ -116,7 +116,7 @@ public final class ListCommand extends NodeCommand {
 
     private static void warnOfTrouble(VerdictDocument verdict, Console console) {
         if (!verdict.verdict().equals(VerdictKind.HEALTHY.name())) {
-            console.err().println("rollcall: " + sentence(verdict));
+            console.warn(sentence(verdict));
         }
     }
 

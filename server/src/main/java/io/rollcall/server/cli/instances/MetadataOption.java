@@ -34,9 +34,8 @@ public final class MetadataOption {
         for (String entry : entries) {
             String[] pair = entry.split("=", 2);
             if (pair.length == 2 && FURTHER_PAIR.matcher(pair[1]).find()) {
-                console.err()
-                        .println(Words.printable("rollcall: " + option + " takes '" + pair[1] + "' as one value of "
-                                + pair[0] + "; repeat the option for each entry"));
+                console.warn(option + " takes '" + pair[1] + "' as one value of " + pair[0]
+                        + "; repeat the option for each entry");
             }
         }
     }

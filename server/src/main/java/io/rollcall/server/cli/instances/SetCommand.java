@@ -54,9 +54,9 @@ public final class SetCommand extends NodeCommand {
         String path = "applications/" + NodeClient.path(name) + "/values" + selection();
         byte[] patch = patch(console).toString().getBytes(StandardCharsets.UTF_8);
         MetadataOption.warnOfLists("--where", where, console);
-        unset.stream().filter(key -> key.contains(",")).forEach(key -> console.err()
-                .println("rollcall: --unset takes '" + Words.printable(key)
-                        + "' as one key; repeat the option for each key"));
+        unset.stream()
+                .filter(key -> key.contains(","))
+                .forEach(key -> console.warn("--unset takes '" + key + "' as one key; repeat the option for each key"));
         NodeClient node = at.connect(console);
         JsonNode answer = node.ask("PATCH", path, patch);
         // The node has accepted the weight, so it is a number.

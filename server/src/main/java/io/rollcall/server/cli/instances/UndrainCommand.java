@@ -28,7 +28,7 @@ public final class UndrainCommand extends InstanceCommand {
             return change.report(instance, now -> ", with the override up that it had before.", console);
         }
         if (override == null && rules.rules().isEmpty()) {
-            console.err().println("rollcall: " + instance.name() + " is not drained at this node");
+            console.warn(instance.name() + " is not drained at this node");
         } else if (override != null && !override.equals(InstanceStatus.OUT_OF_SERVICE.name())) {
             throw CommandFailedException.refused(instance.name() + " is not drained, but has the override "
                     + Words.words(override) + ". To remove that: " + at.suggest("override", instance, "none"));

@@ -58,9 +58,7 @@ public final class LoginCommand implements Subcommand {
         console.out().println(Words.printable("Signed in as " + login.name() + " until " + login.expiresAt() + "."));
         console.out().println("The login is saved in " + saved.folder() + ".");
         if (CommandVariable.CREDENTIALS_FILE.in(console.environment()).isPresent()) {
-            console.err()
-                    .println("rollcall: commands use this login only after you unset "
-                            + CommandVariable.CREDENTIALS_FILE.variable());
+            console.warn("commands use this login only after you unset " + CommandVariable.CREDENTIALS_FILE.variable());
         }
         return 0;
     }

@@ -101,8 +101,10 @@ public final class DiffCommand implements Subcommand {
 
     /** @param unchecked the names of {@code --except} that no comparison has looked for yet, so that a watch warns once */
     private DiffReport compare(Listing first, Listing second, Set<String> unchecked, Console console) {
-        unchecked.stream().filter(name -> !first.has(name) && !second.has(name)).forEach(name -> console.err()
-                .println("rollcall: neither registry has the application '" + name + "'; --except takes whole names"));
+        unchecked.stream()
+                .filter(name -> !first.has(name) && !second.has(name))
+                .forEach(name -> console.warn(
+                        "neither registry has the application '" + name + "'; --except takes whole names"));
         unchecked.clear();
         return DiffReport.of(first.without(excepted), second.without(excepted));
     }
@@ -150,8 +152,7 @@ public final class DiffCommand implements Subcommand {
             throw new CommandFailedException(givenUp + trouble);
         }
         print(report, console);
-        console.err()
-                .println("rollcall: " + givenUp + (report.isEqual() ? "not equal for long enough" : "still different"));
+        console.warn(givenUp + (report.isEqual() ? "not equal for long enough" : "still different"));
         return DIFFERENT;
     }
 

@@ -53,7 +53,7 @@ final class MigrationOptions {
     Supplier<Listing> reader(RegistryAddress address, NodeAccess nodes, RegistryHttp http, Console console) {
         Consumer<String> notes = note -> {
             if (noted.add(note)) {
-                console.err().println("rollcall: " + note);
+                console.warn(note);
             }
         };
         if (ServerReader.Source.isNacos(address.typed())) {

@@ -166,9 +166,8 @@ final class RegistryImport {
 
     private void odd(Listing source) {
         if (source.isOfNacos()) {
-            console.err()
-                    .println("rollcall: Nacos lists no disabled instance, so none comes over."
-                            + " Enable such instances first, or register them at Rollcall.");
+            console.warn("Nacos lists no disabled instance, so none comes over."
+                    + " Enable such instances first, or register them at Rollcall.");
         }
         lines(InstanceWarnings.of(source.instances(), console.wall().instant()).stream()
                 .map(oddity -> "odd: " + name(oddity.key()) + ": " + oddity.what())

@@ -6,7 +6,6 @@ import io.rollcall.server.cli.console.CommandFailedException;
 import io.rollcall.server.cli.console.Console;
 import io.rollcall.server.cli.remote.NodeClient;
 import io.rollcall.server.platform.config.checks.CheckSpec;
-import io.rollcall.server.platform.logging.Words;
 import java.time.Duration;
 import java.util.Map;
 
@@ -19,7 +18,8 @@ record CheckWarnings(Console console) {
 
     void ofEphemeral(Map<String, String> metadata) {
         if (asksForCheck(metadata)) {
-            warn("the metadata rollcall.check has an effect only on a persistent entry; --persistent stores one");
+            console.warn(
+                    "the metadata rollcall.check has an effect only on a persistent entry; --persistent stores one");
         }
     }
 
@@ -42,7 +42,7 @@ record CheckWarnings(Console console) {
             console.sleep(POLL);
         }
         if (asksForCheck(entry.metadata())) {
-            warn("the node has not said yet whether the health check can run; ask it with rollcall get");
+            console.warn("the node has not said yet whether the health check can run; ask it with rollcall get");
         }
     }
 
@@ -56,16 +56,13 @@ record CheckWarnings(Console console) {
         if (!cannotRun) {
             return;
         }
-        warn("the health check cannot run, so the entry stays UP whatever happens to its target: " + check.says());
+        console.warn(
+                "the health check cannot run, so the entry stays UP whatever happens to its target: " + check.says());
     }
 
     /** The value {@code none} also turns off crash detection, so it has an effect on every instance. */
     private static boolean asksForCheck(Map<String, String> metadata) {
         return metadata.keySet().stream().anyMatch(CheckSpec::isSetting)
                 && !"none".equalsIgnoreCase(metadata.get("rollcall.check"));
-    }
-
-    private void warn(String text) {
-        console.err().println("rollcall: " + Words.printable(text));
     }
 }

@@ -187,7 +187,7 @@ public final class RegisterCommand implements Subcommand {
             if (failed.exitCode() == CommandFailedException.REFUSED) {
                 throw failed;
             }
-            console.err().println("rollcall: not registered yet, trying again: " + failed.getMessage());
+            console.warn("not registered yet, trying again: " + failed.getMessage());
         }
     }
 }

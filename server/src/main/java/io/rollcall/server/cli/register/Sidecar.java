@@ -84,10 +84,10 @@ final class Sidecar {
             StandardStreams.queue();
             RegistryClient started = startClient.get();
             client = started;
-            var unused = started.readyAsync().thenRun(() -> console.err()
-                    .println(Words.printable("rollcall: registered " + instance.app() + " " + instance.id() + " at "
+            var unused = started.readyAsync()
+                    .thenRun(() -> console.warn("registered " + instance.app() + " " + instance.id() + " at "
                             + HostAndPort.join(
-                                    instance.hostName(), instance.port().number()))));
+                                    instance.hostName(), instance.port().number())));
         }
     }
 

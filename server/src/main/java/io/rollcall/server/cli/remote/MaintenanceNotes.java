@@ -68,6 +68,6 @@ public record MaintenanceNotes(List<MaintenanceRuleDocument> rules, List<String>
     }
 
     public void warn(Console console) {
-        lines().forEach(line -> console.err().println("rollcall: " + line));
+        lines().forEach(console::warn);
     }
 }

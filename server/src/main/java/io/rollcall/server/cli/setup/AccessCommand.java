@@ -126,7 +126,7 @@ public final class AccessCommand {
                 if (condition != null) {
                     Condition when = Condition.parse(condition);
                     add(rule(when), console);
-                    when.warning().ifPresent(why -> console.err().println("rollcall: " + why));
+                    when.warning().ifPresent(console::warn);
                     return 0;
                 }
                 Identity identity = Identity.parse(name, scopedRole());

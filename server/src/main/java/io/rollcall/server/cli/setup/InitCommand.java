@@ -98,9 +98,8 @@ public final class InitCommand implements Subcommand {
                             + " over those in its directory. A running node reads them within 10 s.");
         }
         for (String name : renewal.newNames()) {
-            console.err()
-                    .println("rollcall: added " + name + " as a new node. If the name is a mistake, delete its line in "
-                            + renewal.folder().resolve(SetupPlan.FILE));
+            console.warn("added " + name + " as a new node. If the name is a mistake, delete its line in "
+                    + renewal.folder().resolve(SetupPlan.FILE));
         }
         if (addition.isPresent()) {
             console.out().println("A new node has a complete directory of its own, and joins in these steps.");
