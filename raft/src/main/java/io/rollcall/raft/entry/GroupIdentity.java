@@ -9,8 +9,8 @@ import java.util.Optional;
 
 /**
  * A random number that tells groups apart which were formed separately under the same name. The first leader writes it
- * into the log as the proposer of a batch that changes no entry. It is then a {@link ProposerSession}, which members of every
- * version keep in their tables and snapshots. Stateless.
+ * into the log as the proposer of a batch that changes no entry. It is then a {@link ProposerSession}, which members keep
+ * in their tables and snapshots. Stateless.
  */
 public final class GroupIdentity {
     /** Marks the session. No real proposer counts that far. */

@@ -71,7 +71,7 @@ record NewMemberCheck(Engine engine, Member member) {
         }
     }
 
-    /** For a node that sends no fingerprint, or has applied no write: it knows one of our members, and has no leader. */
+    /** For a node whose fingerprint proves nothing, as without a write: it knows one of our members, and has no leader. */
     private boolean seemsRemoved(GroupInfoReply info) {
         List<RaftPeer> theirs = List.copyOf(info.getGroup().getPeers());
         ServerRpcProto leader = info.getRoleInfoProto().getFollowerInfo().getLeaderInfo();

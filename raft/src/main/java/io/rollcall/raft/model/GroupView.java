@@ -17,8 +17,6 @@ import java.util.OptionalLong;
  */
 public record GroupView(
         Optional<String> identity, Map<String, MemberView> members, long lag, String staleBecause, boolean diverged) {
-    /** The view of a member that is up to date and knows no others. */
-    public static final GroupView ALONE = new GroupView(Optional.empty(), Map.of(), 0, "", false);
 
     public GroupView {
         members = Map.copyOf(members);

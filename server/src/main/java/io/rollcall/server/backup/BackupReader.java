@@ -1,11 +1,12 @@
 package io.rollcall.server.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.wire.Json;
 import io.rollcall.client.wire.MalformedDocumentException;
 import io.rollcall.client.wire.Sha256;
+import io.rollcall.server.api.Documents;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -23,8 +24,6 @@ public final class BackupReader {
     static final String FORMAT_FIELD = "rollcallSnapshot";
     static final int FORMAT = 1;
     static final String SUM_FIELD = "sha256";
-
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private final BackupLines lines;
     private final MessageDigest digest = Sha256.newDigest();
@@ -117,9 +116,9 @@ public final class BackupReader {
     /** Returns a missing node if the line is not JSON. */
     private static JsonNode tree(String line) {
         try {
-            return JSON.readTree(line);
+            return Documents.parse(line.getBytes(StandardCharsets.UTF_8));
         } catch (IOException noJson) {
-            return JSON.missingNode();
+            return MissingNode.getInstance();
         }
     }
 

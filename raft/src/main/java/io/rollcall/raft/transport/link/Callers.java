@@ -46,21 +46,17 @@ final class Callers implements Closeable {
 
     /** A member has one connection. Its new one replaces the last one, which may be dead without an error. */
     synchronized void greeted(Socket caller, String id) throws IOException {
+        if (!fresh.remove(caller) || closed) {
+            throw new IOException("the connection was closed during its greeting");
+        }
         boolean hasThread = Collections.frequency(threads.values(), id) < MAX_THREADS;
-        require(caller, hasThread && (members.containsKey(id) || members.size() < MAX_MEMBERS));
+        if (!hasThread || !(members.containsKey(id) || members.size() < MAX_MEMBERS)) {
+            throw new IOException("there are too many connections from other members");
+        }
         threads.put(caller, id);
         Socket last = members.put(id, caller);
         if (last != null) {
             LinkConnection.closeQuietly(last);
-        }
-    }
-
-    private void require(Socket caller, boolean hasRoom) throws IOException {
-        if (!fresh.remove(caller) || closed) {
-            throw new IOException("the connection was closed during its greeting");
-        }
-        if (!hasRoom) {
-            throw new IOException("there are too many connections from other members");
         }
     }
 

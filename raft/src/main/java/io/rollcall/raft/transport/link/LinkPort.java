@@ -155,10 +155,7 @@ public final class LinkPort implements Closeable {
         } else if (message.startsWith("Empty client certificate chain")) {
             reason = "it has no certificate of a CA that is trusted here";
         }
-        warn(socket, reason);
-    }
 
-    private static void warn(Socket socket, String reason) {
         log.warn(
                 "a Raft member at {} cannot connect to this one: {}",
                 socket.getInetAddress().getHostAddress(),

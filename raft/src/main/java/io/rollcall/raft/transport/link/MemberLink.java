@@ -284,9 +284,6 @@ public final class MemberLink implements Closeable {
     @Override
     public synchronized void close() {
         closed = true;
-        Open now = open;
-        if (now != null) {
-            now.connection.close();
-        }
+        reconnect();
     }
 }

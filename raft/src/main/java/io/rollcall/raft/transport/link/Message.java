@@ -14,7 +14,7 @@ record Message(int kind, int id, byte[] body) {
     /** Needs no answer. */
     static final int NOTICE = -3;
 
-    /** The answer to no request: says that a long request is arriving. Members that do not know it ignore it. */
+    /** The answer to no request: says that a long request is arriving. */
     static final Message PROGRESS = new Message(ANSWER, 0, new byte[0]);
 
     static Message notice(byte[] body) {

@@ -67,13 +67,13 @@ public final class CallersCommand extends NodeCommand {
         for (CallersDocument.Client client : found.callers()) {
             Long ago = client.readSecondsAgo();
             table.add(
-                    Words.printable(client.address()),
-                    Words.printable(Objects.requireNonNullElse(client.identity(), "-")),
-                    Words.printable(client.protocol()),
-                    Words.printable(client.namespace()),
+                    client.address(),
+                    Objects.requireNonNullElse(client.identity(), "-"),
+                    client.protocol(),
+                    client.namespace(),
                     ago == null ? "subscribed" : Words.time(Duration.ofSeconds(ago)) + " ago",
-                    Words.printable(String.join(",", client.nodes())),
-                    Words.printable(Objects.requireNonNullElse(client.application(), "-")));
+                    String.join(",", client.nodes()),
+                    Objects.requireNonNullElse(client.application(), "-"));
         }
         if (found.callers().isEmpty()) {
             String nobody = found.gaps().isEmpty() ? "No client" : "No known client";

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The nodes and the namespace of a {@code snapshot} command.
  *
- * @param node sends its requests without a namespace, which nodes of all releases accept
+ * @param node sends its requests without a namespace
  * @param chosen the namespace that the option or a URL names
  * @param ofVariable the namespace of {@code ROLLCALL_NAMESPACE}; null if a namespace is chosen
  */

@@ -78,7 +78,7 @@ public record InstanceClient(NodeClient node, InstanceKey key) {
                 .orElseThrow(() -> new KnownNames(node).unknownInstance(key));
     }
 
-    /** Prefers an own instance that a fallback hides. The filter is for nodes that ignore the parameter. */
+    /** Prefers an own instance that a fallback hides. Release 8 ignores the parameter, and sends all instances. */
     private Optional<ListedInstance> row() {
         return node
                 .find("GET", NodeClient.path("applications", key.app()) + "?id=" + NodeClient.path(key.id()))

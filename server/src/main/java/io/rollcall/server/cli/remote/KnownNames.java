@@ -1,6 +1,5 @@
 package io.rollcall.server.cli.remote;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.api.ApplicationDocument;
@@ -27,11 +26,6 @@ public record KnownNames(NodeClient node) {
     private static final int MOST_SEARCHED_NAMESPACES = 200;
 
     private static final Set<String> REMOVALS = Set.of("CANCELLED", "EXPIRED", "ORPHANED", "DROPPED", "HIDDEN");
-
-    /** Returns an {@link ApplicationDocument} as the node has sent it. */
-    public JsonNode application(String app) {
-        return node.find("GET", "applications/" + NodeClient.path(app)).orElseThrow(() -> unknownApplication(app));
-    }
 
     public CommandFailedException unknownApplication(String app) {
         Optional<String> elsewhere = whereElse(app);
@@ -72,7 +66,7 @@ public record KnownNames(NodeClient node) {
                             .stream()
                             .map(place -> StoredName.of(new Namespace(place.namespace()), place.app()))
                             .toList();
-        } catch (CommandFailedException earlierReleaseOrInvalidName) {
+        } catch (CommandFailedException unansweredOrInvalidName) {
             return Optional.empty();
         }
         return found.stream()
@@ -106,7 +100,7 @@ public record KnownNames(NodeClient node) {
                     .filter(listed -> listed.instances() > 0)
                     .map(listed -> new Namespace(listed.name()))
                     .toList();
-        } catch (CommandFailedException earlierRelease) {
+        } catch (CommandFailedException unanswered) {
             return List.of();
         }
     }

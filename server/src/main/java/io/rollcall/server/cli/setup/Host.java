@@ -3,7 +3,6 @@ package io.rollcall.server.cli.setup;
 import io.rollcall.client.model.internal.HostAndPort;
 import java.net.IDN;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
@@ -18,8 +17,6 @@ record Host(String text, boolean isIp, boolean isLoopback) {
     private static final int MAX_LENGTH = 253;
     private static final String LABEL = "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?";
     private static final Pattern NAME = Pattern.compile("(" + LABEL + "\\.)*" + LABEL);
-    private static final String BYTE = "(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])";
-    private static final Pattern IPV4 = Pattern.compile("(" + BYTE + "\\.){3}" + BYTE);
 
     /** @throws IllegalArgumentException if no client could use this host; the message says why */
     static Host parse(String typed) {
@@ -49,19 +46,11 @@ record Host(String text, boolean isIp, boolean isLoopback) {
         if (text.contains("%")) {
             throw wrong(typed, "has a zone, which only one machine knows");
         }
-        try {
-            // Neither form is looked up in DNS.
-            if (text.contains(":") || IPV4.matcher(text).matches()) {
-                InetAddress address = InetAddress.getByName(text);
-                if (address.isAnyLocalAddress()) {
-                    throw wrong(typed, "stands for all addresses of a machine: name the ones that clients use");
-                }
-                return new Host(text, true, address.isLoopbackAddress());
-            }
-        } catch (UnknownHostException invalid) {
-            // Reported below.
+        InetAddress address = HostAndPort.ipAddress(text).orElseThrow(() -> wrong(typed, "is no IP address"));
+        if (address.isAnyLocalAddress()) {
+            throw wrong(typed, "stands for all addresses of a machine: name the ones that clients use");
         }
-        throw wrong(typed, "is no IP address");
+        return new Host(text, true, address.isLoopbackAddress());
     }
 
     /** The host with a port, as both stand in a URL. */

@@ -3,9 +3,7 @@ package io.rollcall.server.cli.setup;
 import io.rollcall.server.platform.config.Key;
 import io.rollcall.server.platform.config.Keys;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /** Names of the files in the folder of a node, and the configuration that refers to them. */
@@ -40,23 +38,21 @@ final class NodeConfig {
     private NodeConfig() {}
 
     static String yaml(PlannedNode node, SetupPlan plan) {
-        return yaml(
-                node, plan, plan.each(PlannedNode::raftMember), lines(Map.of(Keys.ACCESS_STRICT_VIPS.name(), "true")));
+        return yaml(node, plan, plan.each(PlannedNode::raftMember), List.of(line(Keys.ACCESS_STRICT_VIPS, "true")));
     }
 
     /** @param others the lines of all keys except {@link #OWN_KEYS} */
     static String yaml(PlannedNode node, SetupPlan plan, String members, List<String> others) {
-        Map<String, String> settings = new LinkedHashMap<>();
+        List<String> lines = new ArrayList<>();
         // A node may be called null, which YAML reads as no value.
-        settings.put(Keys.NAME.name(), "\"" + node.name() + "\"");
-        settings.put(Keys.BIND.name(), node.bind());
-        settings.put(Keys.PORT.name(), Integer.toString(node.port()));
-        settings.put(Keys.DATA_DIR.name(), Keys.DATA_DIR_BESIDE_FILE);
-        settings.put(Keys.ACCESS_FILE.name(), ACCESS);
+        lines.add(line(Keys.NAME, "\"" + node.name() + "\""));
+        lines.add(line(Keys.BIND, node.bind()));
+        lines.add(line(Keys.PORT, Integer.toString(node.port())));
+        lines.add(line(Keys.DATA_DIR, Keys.DATA_DIR_BESIDE_FILE));
+        lines.add(line(Keys.ACCESS_FILE, ACCESS));
 
-        settings.put(Keys.TLS_KEY_FILE.name(), KEY);
-        settings.put(Keys.TLS_CERTIFICATES_FILE.name(), CERTIFICATE);
-        List<String> lines = new ArrayList<>(lines(settings));
+        lines.add(line(Keys.TLS_KEY_FILE, KEY));
+        lines.add(line(Keys.TLS_CERTIFICATES_FILE, CERTIFICATE));
         if (plan.isCluster()) {
             lines.addAll(clusterLines(node, plan, members));
         }
@@ -66,22 +62,20 @@ final class NodeConfig {
 
     /** The lines that a single node lacks. */
     static List<String> clusterLines(PlannedNode node, SetupPlan plan, String members) {
-        Map<String, String> settings = new LinkedHashMap<>();
-        settings.put(Keys.TLS_TRUSTED_FILE.name(), TRUSTED);
-        settings.put(Keys.PEERS.name(), plan.each(PlannedNode::url));
-        settings.put(Keys.CLUSTER_SECRET_FILE.name(), CLUSTER_SECRET);
-        settings.put(Keys.RAFT_MEMBERS.name(), members);
+        List<String> lines = new ArrayList<>();
+        lines.add(line(Keys.TLS_TRUSTED_FILE, TRUSTED));
+        lines.add(line(Keys.PEERS, plan.each(PlannedNode::url)));
+        lines.add(line(Keys.CLUSTER_SECRET_FILE, CLUSTER_SECRET));
+        lines.add(line(Keys.RAFT_MEMBERS, members));
         // On many machines the node's own name leads to a loopback address.
-        settings.put(Keys.RAFT_BIND.name(), node.bind());
-        settings.put(Keys.RAFT_KEY_FILE.name(), RAFT_KEY);
-        settings.put(Keys.RAFT_CERTIFICATES_FILE.name(), RAFT_CERTIFICATE);
-        settings.put(Keys.RAFT_TRUSTED_FILE.name(), RAFT_TRUSTED);
-        return lines(settings);
+        lines.add(line(Keys.RAFT_BIND, node.bind()));
+        lines.add(line(Keys.RAFT_KEY_FILE, RAFT_KEY));
+        lines.add(line(Keys.RAFT_CERTIFICATES_FILE, RAFT_CERTIFICATE));
+        lines.add(line(Keys.RAFT_TRUSTED_FILE, RAFT_TRUSTED));
+        return lines;
     }
 
-    private static List<String> lines(Map<String, String> settings) {
-        return settings.entrySet().stream()
-                .map(setting -> setting.getKey() + ": " + setting.getValue())
-                .toList();
+    private static String line(Key<?> key, String value) {
+        return key.name() + ": " + value;
     }
 }

@@ -11,8 +11,8 @@ import java.util.Optional;
 
 /**
  * The metadata that names the namespace of a borrowed instance, or the remote of a copy. A pod has
- * {@link Destination#KUBERNETES} too. A shared pod has only that mark, because other registries, also those of earlier
- * releases, omit each instance with {@link #KEY}.
+ * {@link Destination#KUBERNETES} too. A shared pod has only that mark, because other registries omit each instance with
+ * {@link #KEY}.
  */
 public final class Origin {
     public static final String KEY = Destination.ORIGIN;

@@ -96,8 +96,8 @@ final class XmlOut {
     }
 
     /**
-     * Replaces each UTF-16 unit that XML cannot contain by U+FFFD. Registrations are checked for such units, but older
-     * peers may send some.
+     * Replaces each UTF-16 unit that XML cannot contain by U+FFFD. Registrations are checked for such units, but old
+     * stored entries may have some.
      */
     static String writable(String text) {
         int bad = WritableText.unwritable(text, 0);

@@ -25,26 +25,20 @@ public record EntryHistory(InstanceHistory history) {
                 InstanceAddress address = before == null ? null : InstanceAddress.decode(before.encoded());
                 add(
                         change,
-                        history.now(),
                         EventType.CANCELLED,
                         "was removed from the persistent entries",
                         new EventDetail.Gone(address, Cause.CANCELLED, false));
             } else {
-                add(change, history.now(), EventType.MODE_CHANGED, "became an ephemeral instance", null);
+                add(change, EventType.MODE_CHANGED, "became an ephemeral instance", null);
             }
         } else if (before == null) {
-            add(change, after.updatedAt(), EventType.REGISTERED, "was registered as a persistent entry", null);
+            add(change, EventType.REGISTERED, "was registered as a persistent entry", null);
         } else if (before.override() == after.override()) {
             changed(before, after, change);
         } else if (after.override() == null) {
-            add(change, after.updatedAt(), EventType.STATUS_CLEARED, "has no set status any more", status(after, null));
+            add(change, EventType.STATUS_CLEARED, "has no set status any more", status(after, null));
         } else {
-            add(
-                    change,
-                    after.updatedAt(),
-                    EventType.STATUS_SET,
-                    "was set to " + after.override(),
-                    status(after, after.override()));
+            add(change, EventType.STATUS_SET, "was set to " + after.override(), status(after, after.override()));
         }
     }
 
@@ -52,9 +46,9 @@ public record EntryHistory(InstanceHistory history) {
         InstanceStatus old = before.encoded().status();
         InstanceStatus now = after.encoded().status();
         if (old == now) {
-            add(change, after.updatedAt(), EventType.CHANGED, "was registered again with other data", null);
+            add(change, EventType.CHANGED, "was registered again with other data", null);
         } else {
-            add(change, after.updatedAt(), EventType.CHANGED, "changed from " + old + " to " + now, status(after, now));
+            add(change, EventType.CHANGED, "changed from " + old + " to " + now, status(after, now));
         }
     }
 
@@ -62,7 +56,8 @@ public record EntryHistory(InstanceHistory history) {
         return new EventDetail.Status(status, InstanceAddress.decode(entry.encoded()));
     }
 
-    private void add(Applied change, long atMillis, EventType type, String says, @Nullable EventDetail detail) {
+    private void add(Applied change, EventType type, String says, @Nullable EventDetail detail) {
+        long atMillis = change.after() == null ? history.now() : change.after().updatedAt();
         history.add(change.key(), new InstanceEvent(atMillis, type, says, "", new Dot(LOG, change.seq()), 1, detail));
     }
 

@@ -19,7 +19,7 @@ public record PodHistory(InstanceHistory history, LossLog losses) implements Rem
                     Stream.of(InstanceStatus.values()).flatMap(status -> Stream.of(found(status), changed(status))))
             .collect(Collectors.toUnmodifiableSet());
 
-    /** Whether an event is that of a pod. Its type does not tell, because earlier releases must know each type. */
+    /** Whether an event is that of a pod. Its type does not tell, because pods have the types of other instances. */
     public static boolean isOfPod(String says) {
         return TEXTS.contains(says);
     }
@@ -66,20 +66,16 @@ public record PodHistory(InstanceHistory history, LossLog losses) implements Rem
 
     @Override
     public void removed(LiveInstance pod) {
-        add(
-                pod,
-                EventType.CANCELLED,
-                LEFT,
-                new EventDetail.Gone(InstanceAddress.decode(pod.encoded()), Cause.CANCELLED, false));
+        add(pod, EventType.CANCELLED, LEFT, gone(pod, Cause.CANCELLED, false));
     }
 
     @Override
     public void dropped(LiveInstance pod) {
-        add(
-                pod,
-                EventType.EXPIRED,
-                DROPPED,
-                new EventDetail.Gone(InstanceAddress.decode(pod.encoded()), Cause.EXPIRED, !pod.isDrained()));
+        add(pod, EventType.EXPIRED, DROPPED, gone(pod, Cause.EXPIRED, !pod.isDrained()));
+    }
+
+    private static EventDetail gone(LiveInstance pod, Cause cause, boolean isFailure) {
+        return new EventDetail.Gone(InstanceAddress.decode(pod.encoded()), cause, isFailure);
     }
 
     private InstanceEvent add(LiveInstance pod, EventType type, String says, EventDetail detail) {

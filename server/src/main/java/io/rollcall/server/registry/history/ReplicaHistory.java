@@ -280,23 +280,19 @@ public final class ReplicaHistory implements InstanceEventListener {
         }
         if (entries.apply(now.key()) != null) {
             if (status != null) {
-                add(
-                        now,
-                        EventType.CHECKED,
-                        "was found " + status + " by the health check",
-                        new Status(status, address(now.key())));
+                addOverride(now, EventType.CHECKED, "was found " + status + " by the health check");
             }
         } else if (status != null) {
-            add(now, EventType.STATUS_SET, "was set to " + status, new Status(status, address(now.key())));
+            addOverride(now, EventType.STATUS_SET, "was set to " + status);
         } else if (why == ReplicationCounter.OVERRIDE_ENDED) {
-            add(
-                    now,
-                    EventType.STATUS_CLEARED,
-                    "lost the status that was set before it expired",
-                    new Status(status, address(now.key())));
+            addOverride(now, EventType.STATUS_CLEARED, "lost the status that was set before it expired");
         } else if (replica.has(now.key())) {
-            add(now, EventType.STATUS_CLEARED, "has no set status any more", new Status(status, address(now.key())));
+            addOverride(now, EventType.STATUS_CLEARED, "has no set status any more");
         }
+    }
+
+    private void addOverride(OverrideRecord record, EventType type, String says) {
+        add(record, type, says, new Status(record.status(), address(record.key())));
     }
 
     private static @Nullable InstanceAddress address(InstanceRecord live) {

@@ -29,8 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class EntryValues {
     /**
      * The metadata entry that lists the operator's values, each with the registered value that it overrides: {@code
-     * {"version":{"at":"1700000000000","lingers":"false","registered":"1"}}}. It names no logins, because members of
-     * earlier releases show it to every reader.
+     * {"version":{"at":"1700000000000","lingers":"false","registered":"1"}}}. It names no logins.
      */
     public static final String MARK = "rollcall.values";
 
@@ -44,7 +43,7 @@ public final class EntryValues {
 
     private EntryValues() {}
 
-    /** The values that callers see. A weight of an earlier release has no time, and gets that of the entry's last change. */
+    /** The values that callers see. A weight that was stored without the mark has no time, and gets that of the entry's last change. */
     public static List<OperatorValue> of(PersistentEntry entry) {
         return split(entry.instance()).values().stream()
                 .filter(OperatorValue::isShown)
@@ -76,7 +75,7 @@ public final class EntryValues {
                 .withMoreMetadata(Map.of(MARK, new String(mark, StandardCharsets.UTF_8)));
     }
 
-    /** Earlier releases change values without the mark, so the texts come from the metadata, and a weight needs no mark. */
+    /** The texts come from the metadata, and a weight needs no mark, because stored entries may have values without one. */
     static InstanceState split(Instance stored) {
         if (!stored.metadata().containsKey(MARK) && !stored.metadata().containsKey(Destination.OPERATOR_WEIGHT)) {
             return InstanceState.of(stored);
@@ -106,7 +105,7 @@ public final class EntryValues {
                 .with(values);
     }
 
-    /** A client of an earlier release can have registered any text under this name. */
+    /** An old entry can have any text under this name, because clients could once register it. */
     private static Map<String, Map<String, String>> read(@Nullable String mark) {
         try {
             return mark == null

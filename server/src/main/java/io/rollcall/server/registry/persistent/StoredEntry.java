@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An {@link InstanceState} in the form of the log, which knows only an instance and an override. The instance has the
- * operator's values in its metadata, so that members of earlier releases show them too. Two marks keep the rest.
+ * operator's values in its metadata. Two marks keep the rest.
  */
 public record StoredEntry(Instance instance, @Nullable InstanceStatus override) {
 

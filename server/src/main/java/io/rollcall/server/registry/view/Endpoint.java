@@ -88,11 +88,6 @@ public final class Endpoint {
         return Collections.unmodifiableMap(routing);
     }
 
-    /** The stored key, which includes the namespace. Answers use {@link #application} and {@link #id}. */
-    public InstanceKey key() {
-        return key;
-    }
-
     /** The application's name in upper case, without the namespace. */
     public String application() {
         return Namespace.shown(key.app());
