@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Collects one answer in memory, as far as the heap budget allows. Not thread-safe. */
-final class AnswerCollector implements Pieces.Sink, RenderedRow.Room {
+final class AnswerCollector implements Pieces.Sink {
 
     /** An answer of this size is collected even if the cache has no room, and is joined into one array. */
     private static final int SMALL_BYTES = 256 << 10;
@@ -35,8 +35,8 @@ final class AnswerCollector implements Pieces.Sink, RenderedRow.Room {
         this.maxBytes = Math.max(SMALL_BYTES, Math.min(maxBytes, Integer.MAX_VALUE));
     }
 
-    @Override
-    public void take(long bytes) throws MustStreamException {
+    /** Accepts or refuses the heap of a new segment. */
+    void take(long bytes) throws MustStreamException {
         if (!grant.tryTake(bytes)) {
             throw new MustStreamException(false);
         }

@@ -28,14 +28,8 @@ record RenderedRow(
 
     private static final int OVERHEAD_BYTES = 160;
 
-    /** Accepts or refuses the heap of a new segment. */
-    @FunctionalInterface
-    interface Room {
-        void take(long bytes) throws IOException;
-    }
-
     /** Adds the current state of this row to an answer, and returns it. */
-    RenderedRow addTo(AnswerRenderer answer, AnswerContent.Row now, Room room) throws IOException {
+    RenderedRow addTo(AnswerRenderer answer, AnswerContent.Row now, AnswerCollector room) throws IOException {
         if (isOf(version, now.version())
                 && isOf(removedVersion, now.removedVersion())
                 && (segments.isEmpty() || answer.fits(segments.get(0)))) {
