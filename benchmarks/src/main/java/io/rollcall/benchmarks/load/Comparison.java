@@ -24,7 +24,7 @@ import java.util.function.ToDoubleFunction;
  */
 final class Comparison implements AutoCloseable {
     /** A short retention: otherwise each delta would contain all the registrations that were just made. */
-    private static final String[] SHORT_DELTAS = {"--delta.retention", "2s"};
+    private static final String SHORT_DELTAS = "--delta.retention=2s";
 
     private final LoadSettings settings;
     private final List<Server> servers = new ArrayList<>();
@@ -190,7 +190,8 @@ final class Comparison implements AutoCloseable {
 
     /** Starts a node, and registers all instances. */
     private void startWithFleet(Path jar, List<String> flags) throws IOException {
-        Server server = Server.rollcall(jar, flags, SHORT_DELTAS);
+        // A single node of release 8 saves its list only on request. Both builds must do the same work.
+        Server server = Server.rollcall(jar, flags, SHORT_DELTAS, "--remember=true");
         servers.add(server);
         Load.send(server.port(), settings.connections(), LoadRequest.registrations(settings.fleet()));
         server.awaitShown(settings.fleet().size());
