@@ -21,7 +21,7 @@ public record CallerSurvey(NodeContext node) {
                     StoredName::text, text -> text.isBlank() ? Optional.empty() : Optional.of(new StoredName(text))),
             new DocumentCodec<>(NodeCallers.class));
 
-    /** @param asker null on a node without logins */
+    /** Lists the callers that {@code asker} may see. It is null on a node without logins. */
     public CompletionStage<CallersDocument> of(StoredName application, @Nullable Identity asker) {
         return node.peers()
                 .questions()
