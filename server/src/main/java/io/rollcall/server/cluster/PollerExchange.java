@@ -4,7 +4,6 @@ import io.rollcall.client.loop.Loop;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.files.DataFolder;
-import io.rollcall.server.platform.files.SyncedFile;
 import io.rollcall.server.registry.watch.Pollers;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -136,7 +135,7 @@ public final class PollerExchange {
 
     private static boolean saysNone(Path file) {
         try {
-            return Files.readString(file).strip().equals(State.NONE.name());
+            return TextCodec.firstLine(Files.readString(file)).equals(State.NONE.name());
         } catch (IOException unreadable) {
             return false;
         }
@@ -145,8 +144,7 @@ public final class PollerExchange {
     private synchronized boolean save(State state) {
         try {
             if (file != null && !isClosed) {
-                DataFolder.createFor(file);
-                SyncedFile.update(file, state + "\n");
+                DataFolder.write(file, state + "\n");
             }
             return true;
         } catch (IOException failed) {

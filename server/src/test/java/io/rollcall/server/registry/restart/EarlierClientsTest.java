@@ -12,6 +12,7 @@ import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.platform.files.PrivateFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -87,6 +88,19 @@ class EarlierClientsTest {
     void a_restarted_node_assumes_no_poller_if_it_had_none() {
         try (LocalNode node = restarted("remember=true", false)) {
             assertThat(drainWaitMillis(node)).isZero();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'NONE\nof a later release', 0", "'', 70000", "NON, 70000"})
+    void only_the_first_line_of_the_file_counts_and_a_damaged_one_means_pollers(String text, long millis)
+            throws IOException {
+        restarted("remember=true", false).close();
+        Files.writeString(folder.resolve("b+pollers"), text);
+
+        try (LocalNode node =
+                LocalNode.with("name=b", "data-dir=" + folder, "remember=true").start()) {
+            assertThat(drainWaitMillis(node)).isEqualTo(millis);
         }
     }
 
