@@ -66,7 +66,7 @@ class HelidonIT {
             // Helidon begins with a renewal. Without its peers, the node refuses that of an unknown instance.
             cluster.a.with("sync.timeout=10m").start();
             cluster.a.awaitListening();
-            try (TestProcess shop = TestProcess.start(program.redirectErrorStream(true), System.out::println)) {
+            try (TestProcess shop = TestProcess.start(program.redirectErrorStream(true), line -> {})) {
                 shop.awaitLine(Pattern.compile("still learning"), PATIENCE);
 
                 cluster.b.start();
