@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Restores a backup of three namespaces. Each has an entry that is gone, one that has changed, and a later one. */
+@Tag("system")
 class NamespaceRestoreTest {
     private static final List<String> NAMESPACES = List.of("dev", "dev-2", "public");
 

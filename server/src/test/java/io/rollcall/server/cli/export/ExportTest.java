@@ -29,12 +29,14 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Exports from one node to the Nacos port of another. */
+@Tag("system")
 class ExportTest {
     @AutoClose
     private final LocalNode source = new LocalNode("nacos.port=0", "fallback=dev=public");

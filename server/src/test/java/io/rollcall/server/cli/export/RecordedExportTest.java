@@ -24,11 +24,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Exports to a server that gives the recorded answers of Nacos 2 and 3. */
+@Tag("system")
 class RecordedExportTest {
     private static final Instance SHOP = Instance.of("shop", "shop-1", "127.0.0.1", "127.0.0.1", new Port(1, true));
     private static final String BATCH = "BatchInstanceRequest";

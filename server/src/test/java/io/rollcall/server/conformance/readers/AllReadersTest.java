@@ -173,12 +173,14 @@ class AllReadersTest {
                 .entrySet().stream().map(each -> Named.of(each.getKey(), each.getValue()));
     }
 
+    @Tag("system")
     @ParameterizedTest(name = "{0}")
     @MethodSource("fixedSequences")
     void each_reader_agrees_with_the_model_in_a_fixed_sequence(String steps, @TempDir Path folder) {
         new Sequences(folder).check(steps);
     }
 
+    @Tag("system")
     @Test
     void each_reader_stops_using_a_drained_last_instance(@TempDir Path folder) {
         try (VirtualCluster cluster =
@@ -200,6 +202,7 @@ class AllReadersTest {
         }
     }
 
+    @Tag("system")
     @Test
     void each_reader_follows_a_switch_to_a_remote_and_back(@TempDir Path folder) {
         try (LocalNode west = new LocalNode();
@@ -231,6 +234,7 @@ class AllReadersTest {
         }
     }
 
+    @Tag("system")
     @Test
     void each_reader_follows_a_move_from_a_joined_namespace_and_back(@TempDir Path folder) {
         try (VirtualCluster cluster = FaultRun.newCluster(folder, 0, event -> {})
@@ -261,6 +265,7 @@ class AllReadersTest {
         }
     }
 
+    @Tag("system")
     @ParameterizedTest(name = "joined: {0}")
     @ValueSource(booleans = {true, false})
     void each_reader_follows_a_move_to_kubernetes(boolean isJoined, @TempDir Path folder) throws IOException {

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scripts with exact times for the rule that skips held instances. All times are seconds. */
 @SuppressWarnings("NullAway.Init")
+@Tag("system")
 class DeadHostsTest {
     private static final int LEASE = 15;
 
@@ -143,7 +144,6 @@ class DeadHostsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"a", "b"})
-    @Tag("system")
     void a_skipped_instance_gets_calls_after_one_renewal_at_any_node(String name) {
         skipInstancesOfA();
         fleet.read("public");
@@ -171,7 +171,6 @@ class DeadHostsTest {
     }
 
     @Test
-    @Tag("system")
     void nothing_is_skipped_if_all_clients_wait_at_a_hung_node_and_then_move() {
         fleet = new Fleet(folder, LEASE);
         List<String> all = fleet.add("a", 10);
@@ -189,7 +188,6 @@ class DeadHostsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"public", "dev"})
-    @Tag("system")
     void only_the_drain_of_the_last_living_instance_suspends_the_skips(String namespace) {
         skipInstancesOfA("fallback=dev=public");
         fleet.read(namespace);
@@ -325,7 +323,6 @@ class DeadHostsTest {
 
     @ParameterizedTest(name = "the dead host has a node: {0}, {1} restarts")
     @CsvSource({"false, b", "true, b", "false, a"})
-    @Tag("system")
     void a_restarted_node_skips_from_its_first_list(boolean hasNode, String restarted) {
         startWithHalfAtC(LEASE);
         fleet.kill(atA);
@@ -364,7 +361,6 @@ class DeadHostsTest {
     }
 
     @Test
-    @Tag("system")
     void a_node_that_restarts_during_the_wait_keeps_the_documented_time() {
         startWithHalfAtC(90);
         fleet.kill(atA);
@@ -378,7 +374,6 @@ class DeadHostsTest {
     }
 
     @Test
-    @Tag("system")
     void skips_go_on_while_the_instances_that_make_up_the_half_have_no_home() {
         skipInstancesOfA();
 
@@ -389,7 +384,6 @@ class DeadHostsTest {
     }
 
     @Test
-    @Tag("system")
     void a_last_list_has_the_registered_status_of_a_skipped_instance() {
         skipInstancesOfA();
 
@@ -411,7 +405,6 @@ class DeadHostsTest {
     }
 
     @Test
-    @Tag("system")
     void a_backup_has_the_registered_status_of_a_skipped_instance_that_became_persistent() throws IOException {
         skipInstancesOfA();
 

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Only its client ends the skip of an instance, whatever happens to the nodes. All times are seconds. */
 @SuppressWarnings("NullAway.Init")
+@Tag("system")
 class LastingSkipsTest {
     private static final int LEASE = 15;
 
@@ -161,7 +162,6 @@ class LastingSkipsTest {
     }
 
     @Test
-    @Tag("system")
     void an_outdated_node_takes_the_skips_from_the_lists_of_peers_that_start_with_it() {
         node("c").stop();
         skipDead();
@@ -231,7 +231,6 @@ class LastingSkipsTest {
     }
 
     @Test
-    @Tag("system")
     void an_outdated_list_hides_no_instance_that_has_renewed_since() {
         skipDead();
         node("c").stop();
@@ -244,7 +243,6 @@ class LastingSkipsTest {
     }
 
     @Test
-    @Tag("system")
     void a_node_with_a_damaged_file_of_release_8_starts_and_takes_the_skips_of_its_peers() throws IOException {
         skipDead();
         Path file = node("c").local().node.config().nodeFile("holds");
@@ -255,7 +253,6 @@ class LastingSkipsTest {
     }
 
     @Test
-    @Tag("system")
     void skips_survive_a_rolling_restart_while_less_than_half_renews() {
         skipDead();
         living.subList(1, 6)

@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests rules for hosts at three nodes. {@code -Dseeds=N} runs more random histories. */
+@Tag("system")
 class ClusterRulesTest {
     private static final List<String> HOSTS = List.of("10.0.0.1", "10.0.0.2", "10.0.0.3");
 

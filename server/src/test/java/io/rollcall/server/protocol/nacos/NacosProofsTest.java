@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests logins with certificates and JWTs, at the HTTP port and the gRPC port. */
 @ParameterizedClass(name = "tls.provider={0}")
 @ValueSource(strings = {"native", "jdk"})
+@Tag("system")
 class NacosProofsTest {
     private static final String MOVE = "ConnectResetRequest";
 

@@ -29,11 +29,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The list of a namespace that joins pods and then the remote {@code old}, and falls back on {@code west}. */
+@Tag("system")
 class ReadinessFilterTest {
     private static final PodTrust FRESH = new PodTrust(true, Set.of());
 

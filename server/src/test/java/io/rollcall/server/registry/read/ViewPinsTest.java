@@ -29,11 +29,13 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Reads that wait while instances register again. Pins may take 1.2 MB here, the cache 1 MB, and the registry has 4 MB. */
+@Tag("system")
 class ViewPinsTest {
     private static final int INSTANCES = 200;
     private static final int BYTES = 20_000;

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +47,7 @@ import org.xbill.DNS.Record;
 import org.xbill.DNS.Type;
 
 /** Two nodes that restart, together or alone, and with or without their data. */
+@Tag("system")
 class ClusterRestartTest {
     /** Lets a node without a list and without a peer answer reads after sync.timeout. */
     private static final String NO_WAIT = "proxies.restart-grace=0s";

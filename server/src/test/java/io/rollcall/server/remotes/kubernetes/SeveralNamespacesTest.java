@@ -19,12 +19,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One remote reads the namespaces {@code bank} and {@code shop}. */
+@Tag("system")
 class SeveralNamespacesTest {
     @AutoClose
     private final NamespacedApiServer api = new NamespacedApiServer();

@@ -86,7 +86,7 @@ public final class Sequences {
         }
         Failure shortest = failures.get(failures.size() - 1);
         throw new AssertionError(
-                "%s\nreplay: mvn test -pl server -am -Dtest='AllReadersTest#*fixed*' -Dsteps='%s'"
+                "%s\nreplay: mvn test -pl server -am -Psystem -Dtest='AllReadersTest#*fixed*' -Dsteps='%s'"
                         .formatted(shortest.mismatch.getMessage(), shortest.sequence),
                 first.mismatch);
     }
