@@ -12,8 +12,8 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Takes the client's instance away from its callers: a drain, the cancellation, and then the wait for callers that poll.
  *
- * <p>The cancellation comes before that long wait, because it also ends the drain's override. If a process is killed with
- * an override, its successor with the same id stays out of service. Confined to the loop.
+ * <p>It sets no override, so a process that is killed meanwhile leaves nothing that keeps its successor out of service.
+ * Confined to the loop.
  *
  * @param pollInterval the wait at a server without drains
  */
@@ -49,11 +49,13 @@ record GracefulStop(OwnInstance own, Loop loop, Duration limit, Duration pollInt
                 entry.map(known -> known.registration().overriddenStatus()).orElse(InstanceStatus.UNKNOWN);
         boolean isTakenOut = (override == InstanceStatus.OUT_OF_SERVICE || override == InstanceStatus.DOWN)
                 && registrar.status() != InstanceStatus.OUT_OF_SERVICE;
-        CompletableFuture<Drained> drained =
-                registrar.drain(Collections.min(List.of(LONGEST_DRAIN, limit)), pollInterval);
-        // An operator's override must outlast a restart, so its entry stays until the lease ends.
-        return isTakenOut
-                ? own.stopRenewing().thenCompose(stopped -> drained)
-                : drained.thenCompose(result -> own.deregister().thenApply(cancelled -> result));
+        Duration wait = Collections.min(List.of(LONGEST_DRAIN, limit));
+        if (isTakenOut) {
+            // An operator's override must outlast a restart, so its entry stays until the lease ends.
+            CompletableFuture<Drained> drained = registrar.drain(wait, pollInterval);
+            return own.stopRenewing().thenCompose(stopped -> drained);
+        }
+        return registrar.leave(wait, pollInterval).thenCompose(result -> own.deregister()
+                .thenApply(cancelled -> result));
     }
 }

@@ -93,10 +93,7 @@ final class OwnInstance {
     /** Sets the result of a health check, which does not end OUT_OF_SERVICE. Confined to the loop. */
     CompletableFuture<Void> reportHealth(InstanceStatus status) {
         Registrar registrar = current.get();
-        if (registrar == null
-                || !cancelled.isDone()
-                || registrar.status() == status
-                || registrar.status() == InstanceStatus.OUT_OF_SERVICE) {
+        if (registrar == null || !cancelled.isDone() || registrar.status() == status || registrar.isOutOfService()) {
             return CompletableFuture.completedFuture(null);
         }
         return registrar.update(instance -> instance.withStatus(status));

@@ -46,6 +46,7 @@ final class Registrar {
 
     private boolean busy;
     private boolean stopping;
+    private boolean isLeaving;
     /** Whether a server may hold a lease of this instance. */
     private boolean mayHaveLease;
 
@@ -346,7 +347,7 @@ final class Registrar {
 
     /** @param pollInterval reported as the longest polling interval if no server supports drains */
     CompletableFuture<Drained> drain(Duration wait, Duration pollInterval) {
-        return ask(new RegistryRequest.Drain(key, wait)).thenCompose(reply -> {
+        return ask(new RegistryRequest.Drain(key, wait, false)).thenCompose(reply -> {
             if (reply instanceof RegistryReply.Told told) {
                 registration.statusSetByDrain(InstanceStatus.OUT_OF_SERVICE);
                 return CompletableFuture.completedFuture(told.drained());
@@ -355,6 +356,20 @@ final class Registrar {
             return update(instance -> instance.withStatus(InstanceStatus.OUT_OF_SERVICE))
                     .thenApply(nothing -> Drained.unsupported(pollInterval));
         });
+    }
+
+    /** Drains by the status DOWN, which the registration of the next process replaces. An override would stay. */
+    CompletableFuture<Drained> leave(Duration wait, Duration pollInterval) {
+        isLeaving = true;
+        return update(instance -> instance.withStatus(InstanceStatus.DOWN))
+                .thenCompose(sent -> ask(new RegistryRequest.Drain(key, wait, true)))
+                .thenApply(reply ->
+                        reply instanceof RegistryReply.Told told ? told.drained() : Drained.unsupported(pollInterval));
+    }
+
+    /** Whether the instance has left service on purpose, so that no health check may change its status. */
+    boolean isOutOfService() {
+        return isLeaving || status() == InstanceStatus.OUT_OF_SERVICE;
     }
 
     /** Registers UP first: a server that has lost the instance would otherwise use the override's status again. */

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class DrainTest {
     private static final Duration WAIT = Duration.ofSeconds(10);
     private static final Instance OWN = up("SHOP", "shop-1");
-    private static final RegistryRequest DRAIN = new RegistryRequest.Drain(OWN.key(), WAIT);
+    private static final RegistryRequest DRAIN = new RegistryRequest.Drain(OWN.key(), WAIT, false);
     private static final Drained ALL = new Drained(7, 3, 2, Duration.ofSeconds(30), true);
 
     private static ClientRig rig(String... hosts) {

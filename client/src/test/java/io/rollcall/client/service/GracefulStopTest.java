@@ -67,12 +67,21 @@ class GracefulStopTest {
     @Test
     void without_pollers_it_ends_at_once() {
         assertThat(stop()).isCompletedWithValue(true);
-        assertThat(requests()).containsExactly("FetchInstance", "Drain", "Cancel");
+        assertThat(requests()).containsExactly("FetchInstance", "Register", "Drain", "Cancel");
         assertThat(rig.closed).isTrue();
     }
 
     @Test
-    void the_override_ends_before_the_wait_for_pollers() {
+    void it_reports_its_status_and_asks_for_no_override_that_a_kill_would_leave() {
+        var unused = stop();
+
+        var asked = rig.servers.takeAsked().stream().map(each -> each.request()).toList();
+        assertThat(asked.get(1).toString()).contains("status=DOWN");
+        assertThat(asked.get(2)).isEqualTo(new RegistryRequest.Drain(OWN.key(), ofSeconds(5), true));
+    }
+
+    @Test
+    void the_cancellation_comes_before_the_wait_for_pollers() {
         toDrain = told(ofSeconds(70), true);
 
         var result = stop();

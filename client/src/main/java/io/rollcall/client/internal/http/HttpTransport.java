@@ -233,7 +233,7 @@ public final class HttpTransport implements RegistryTransport {
         }
         if (request instanceof RegistryRequest.Drain drain) {
             String url = root(server) + "api/v1/instances/" + path(drain.key()) + "/drain?wait="
-                    + drain.limit().toMillis() + "ms";
+                    + drain.limit().toMillis() + "ms" + (drain.onlyIfUp() ? "&only-if-up=true" : "");
             return OutgoingRequest.of("POST", url);
         }
         if (request instanceof RegistryRequest.Undrain undrain) {

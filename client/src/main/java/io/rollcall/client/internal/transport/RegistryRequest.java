@@ -25,8 +25,12 @@ public sealed interface RegistryRequest {
     /** Cancels the lease of an instance. */
     record Cancel(InstanceKey key) implements RegistryRequest {}
 
-    /** Takes an instance out of service, and waits for 1 to 60 s, as servers do, until all watching clients know. */
-    record Drain(InstanceKey key, Duration limit) implements RegistryRequest {
+    /**
+     * Takes an instance out of service, and waits for 1 to 60 s, as servers do, until all watching clients know.
+     *
+     * @param onlyIfUp whether the server sets no override for an instance that already gets no calls
+     */
+    record Drain(InstanceKey key, Duration limit, boolean onlyIfUp) implements RegistryRequest {
         private static final Duration LEAST = Duration.ofSeconds(1);
         private static final Duration MOST = Duration.ofSeconds(60);
 

@@ -6,6 +6,7 @@ import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.request.RegistrationKind;
+import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.api.Documents;
 import io.rollcall.server.api.DrainDocument;
 import io.rollcall.server.api.http.HttpCallers;
@@ -13,6 +14,8 @@ import io.rollcall.server.api.http.JsonResponse;
 import io.rollcall.server.api.http.Parameters;
 import io.rollcall.server.api.http.Refusals;
 import io.rollcall.server.api.http.RequestBodies;
+import io.rollcall.server.platform.StoredName;
+import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.NodeState;
 import io.rollcall.server.platform.http.guard.Admission;
@@ -43,6 +46,7 @@ import java.time.InstantSource;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The native API for one instance. The ETag of a persistent entry is its version. */
@@ -145,19 +149,33 @@ public record NativeInstanceResource(
     public CompletionStage<Response> drain(
             @Context InstanceRequest asked,
             @QueryParam("wait") @Nullable String wait,
+            @QueryParam("only-if-up") @Nullable String onlyIfUp,
             @QueryParam(Parameters.EPHEMERAL) @Nullable String ephemeral) {
         InstanceKey key = asked.key();
         Duration atMost = Parameters.drainWait(wait);
         Change change = new Change.SetOverride(
                 key, InstanceStatus.OUT_OF_SERVICE, Parameters.mode(ephemeral), Precondition.NONE);
-        return apply(change, asked).thenCompose(outcome -> {
-            long seq = outcome instanceof Outcome.Committed committed ? committed.seq() : 0;
-            return outcome.isSuccess()
-                    ? drains.begin(asked.namespace(), Set.of(key.app()), seq, atMost)
-                            .thenApply(DrainDocument::of)
-                            .thenApply(Documents::response)
-                    : CompletableFuture.completedFuture(response(outcome));
-        });
+        LongFunction<CompletionStage<Response>> awaitWatchers =
+                seq -> drains.begin(asked.namespace(), Set.of(key.app()), seq, atMost)
+                        .thenApply(DrainDocument::of)
+                        .thenApply(Documents::response);
+        if (Parameters.flag("only-if-up", onlyIfUp).orElse(false) && hasLeft(key, asked)) {
+            return awaitWatchers.apply(0);
+        }
+        return apply(change, asked)
+                .thenCompose(outcome -> outcome.isSuccess()
+                        ? awaitWatchers.apply(outcome instanceof Outcome.Committed committed ? committed.seq() : 0)
+                        : CompletableFuture.completedFuture(response(outcome)));
+    }
+
+    /** Whether the sender's ephemeral instance already gets no calls. Any other case needs the checks of a write. */
+    private boolean hasLeft(InstanceKey key, InstanceRequest asked) {
+        LiveInstance own = registry.own(key);
+        Identity sender = Admission.identity(asked.head());
+        return own != null
+                && own.kind().expires()
+                && own.status() != InstanceStatus.UP
+                && (sender == null || sender.mayChange(StoredName.of(key)));
     }
 
     @POST

@@ -8,6 +8,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -42,6 +43,17 @@ class DrainHoldsTest {
         restartInstance();
 
         assertThat(status()).isEqualTo("OUT_OF_SERVICE");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DOWN,UP", "UP,OUT_OF_SERVICE"})
+    void only_if_up_sets_no_override_for_an_instance_that_has_left(InstanceStatus reported, String afterRestart) {
+        report(reported);
+        node.post(NATIVE + "/drain?only-if-up=true", "").expect(200);
+        assertThat(status()).isNotEqualTo("UP");
+        restartInstance();
+
+        assertThat(status()).isEqualTo(afterRestart);
     }
 
     @ParameterizedTest
