@@ -217,6 +217,10 @@ class QuestionTextsTest {
                                 "maintenance-state {\"rules\":[{\"conditions\":{\"app\":\"ORDERS\",\"metadata.color\":\"blue\"},"
                                         + "\"namespace\":\"dev\"}],\"entries\":[{\"app\":\"DB\",\"id\":\"1\"}],\"withinMillis\":5}"))
                 .isEqualTo("{\"activations\":[" + cluster.time.millis() + "],\"passed\":[]}");
+        assertThat(answer(
+                        "signs-of-life {\"processes\":[{\"key\":{\"app\":\"SHOP\",\"id\":\"1\"},\"process\":7,\"dirty\":9}],"
+                                + "\"withinMillis\":5}"))
+                .isEqualTo("{\"instances\":[]}");
     }
 
     @Test
