@@ -46,10 +46,11 @@ public final class DeliveryPeers implements DeliveryTracker.Cluster {
 
     /** Notes which nodes are dead. Must be called once a second. */
     public void check(ClusterView view) {
-        List<String> dead = PeerCensus.of(view).with(PeerCensus.Contact.DEAD);
+        PeerCensus census = PeerCensus.of(view);
+        List<String> dead = census.with(PeerCensus.Contact.DEAD);
         deadSince.keySet().retainAll(dead);
         dead.forEach(name -> deadSince.putIfAbsent(name, nanos.getAsLong()));
-        pollers.keep(deadSince.keySet());
+        pollers.keep(census);
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.rollcall.server.cluster;
 
 import io.rollcall.client.loop.Loop;
+import io.rollcall.replication.peer.ClusterView;
+import io.rollcall.replication.record.NodeId;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.files.DataFolder;
@@ -9,11 +11,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,9 +33,10 @@ public final class PollerExchange {
     private static final PeerQuestion<String, State> QUESTION =
             new PeerQuestion<>("pollers", TextCodec.ofLine(text -> text, Optional::of), TextCodec.ofNames(State.class));
 
+    /** The pause before a report is repeated that a peer has missed, or may have forgotten. */
     private static final Duration REPEAT = Duration.ofSeconds(5);
 
-    /** A node that has been silent for longer may have got pollers since its last report. */
+    /** A node that has been out of contact for longer may have got pollers since its last report. */
     private static final Duration VALIDITY = Duration.ofSeconds(12);
 
     private enum State {
@@ -48,11 +53,14 @@ public final class PollerExchange {
     /** Null on a node that remembers nothing. */
     private final @Nullable Path file;
 
-    /** When each peer last reported no pollers. That time stays current while the peer is dead. */
+    /** When each peer last reported no pollers. That time stays current while the peer is in contact or dead. */
     private final Map<String, Long> noneAtNanos = new ConcurrentHashMap<>();
 
     private volatile State reported = State.UNKNOWN;
     private volatile long reportedAtNanos;
+
+    /** The runs of the peers that have the last report; null while any peer may lack it. */
+    private volatile @Nullable List<NodeId> informed;
 
     /** Keeps a delayed save from replacing the last one. Guarded by this. */
     private boolean isClosed;
@@ -101,34 +109,48 @@ public final class PollerExchange {
         return at != null && loop.nanos() - at < VALIDITY.toNanos();
     }
 
-    /** Must be called once a second, with the names of the dead peers. */
-    void keep(Set<String> dead) {
+    /** Must be called once a second. A peer in contact would have reported a poller, and a dead one gets none. */
+    void keep(PeerCensus census) {
         noneAtNanos.keySet().removeIf(node -> !hadNone(node));
-        dead.forEach(node -> noneAtNanos.replace(node, loop.nanos()));
+        Stream.of(PeerCensus.Contact.BOTH_WAYS, PeerCensus.Contact.DEAD)
+                .flatMap(contact -> census.with(contact).stream())
+                .forEach(node -> noneAtNanos.replace(node, loop.nanos()));
     }
 
-    /** Call it once a second while the node answers reads. It does not wait for the disk. */
-    public void check() {
+    /** Call it once a second while the node answers reads. It does not wait for the disk. A healthy cluster sends only changes. */
+    public void check(ClusterView view) {
         State state = pollers.checkIfNone() ? State.NONE : State.SOME;
+        List<NodeId> reached = view.peers().stream()
+                .filter(peer -> peer.link() == ClusterView.Link.UP)
+                .flatMap(peer -> peer.node().stream())
+                .toList();
+        if (!reached.equals(informed)) {
+            informed = null;
+        }
         if (state != reported) {
             loop.execute(() -> save(state));
-        } else if (loop.nanos() - reportedAtNanos < REPEAT.toNanos()) {
+        } else if (informed != null || loop.nanos() - reportedAtNanos < REPEAT.toNanos()) {
             return;
         }
-        report(state);
+        report(state, reached);
     }
 
-    private void report(State state) {
+    private void report(State state, List<NodeId> reached) {
         reported = state;
         reportedAtNanos = loop.nanos();
-        peers.get().questions().ask(QUESTION, state + " " + name, Runnable::run, answers -> {});
+        informed = null;
+        peers.get().questions().ask(QUESTION, state + " " + name, Runnable::run, answers -> {
+            if (state == reported && answers.missing().isEmpty()) {
+                informed = reached;
+            }
+        });
     }
 
     /** Records the pollers of the last second. Call it when the node has stopped answering. */
     public synchronized void close() {
         if (reported != State.UNKNOWN && pollers.count().addresses() > 0) {
             save(State.SOME);
-            report(State.SOME);
+            report(State.SOME, List.of());
         }
         isClosed = true;
     }

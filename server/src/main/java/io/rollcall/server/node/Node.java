@@ -321,7 +321,7 @@ public final class Node implements NodeContext, AutoCloseable {
         }
 
         if (mayBeRead()) {
-            pollers.check();
+            pollers.check(view);
         }
         liveness.check(view);
         maintenance.cluster().check(view);
