@@ -6,6 +6,7 @@ import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.files.TextFile;
+import io.rollcall.server.platform.tls.Hmac;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

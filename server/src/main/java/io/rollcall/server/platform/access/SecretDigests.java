@@ -1,5 +1,6 @@
 package io.rollcall.server.platform.access;
 
+import io.rollcall.server.platform.tls.Hmac;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.HexFormat;

@@ -2,7 +2,7 @@ package io.rollcall.server.protocol.peers;
 
 import io.rollcall.client.wire.Sha256;
 import io.rollcall.replication.record.NodeId;
-import io.rollcall.server.platform.access.Hmac;
+import io.rollcall.server.platform.tls.Hmac;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

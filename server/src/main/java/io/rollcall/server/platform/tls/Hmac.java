@@ -1,4 +1,4 @@
-package io.rollcall.server.platform.access;
+package io.rollcall.server.platform.tls;
 
 import java.security.GeneralSecurityException;
 import javax.crypto.Mac;
