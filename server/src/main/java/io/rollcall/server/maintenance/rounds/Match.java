@@ -4,6 +4,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.internal.HostAndPort;
 import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.record.ProcessMatch;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.status.StatusRules;
@@ -14,6 +15,7 @@ import io.rollcall.server.maintenance.rules.Baseline;
 import io.rollcall.server.maintenance.rules.MaintenanceParts;
 import io.rollcall.server.maintenance.rules.MaintenanceRule;
 import io.rollcall.server.platform.StoredName;
+import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.registry.selectors.RuleTarget;
 import io.rollcall.server.registry.view.ProcessAddress;
 import java.net.InetAddress;
@@ -73,16 +75,22 @@ record Match(LiveInstance shown, long dirty, boolean isHeld, @Nullable String fa
         InstanceStatus override = shown.overriddenStatus();
         if ((override != InstanceStatus.UNKNOWN && override != InstanceStatus.UP)
                 || shown.status() == InstanceStatus.UNKNOWN) {
-            return "has the override " + override + "; remove it with rollcall undrain";
+            return "has the override " + override + "; remove it with " + command("undrain", shown.key());
         }
         if (Overlay.hasWeightZero(shown.encoded())) {
-            return "has the weight 0; remove it with rollcall set --weight none";
+            return "has the weight 0; remove it with " + command("set --weight none", shown.key());
         }
         return otherRules
                 .findFirst()
                 .map(rule -> "is covered by another rule; end it with "
                         + RuleDocuments.of(rule, false).offCommand())
                 .orElse(null);
+    }
+
+    /** A command for one instance that works as printed. */
+    static String command(String verb, InstanceKey key) {
+        return "rollcall " + verb + " " + Words.argument(Namespace.shown(key.app())) + " " + Words.argument(key.id())
+                + " --namespace " + Namespace.of(key).name();
     }
 
     InstanceKey key() {
@@ -118,7 +126,7 @@ record Match(LiveInstance shown, long dirty, boolean isHeld, @Nullable String fa
         if (fault != null) {
             return fault;
         }
-        return isHeld ? "seems dead; if its process has ended, remove it with rollcall cancel" : obstacle;
+        return isHeld ? "seems dead; start it again, or remove it with " + command("cancel", key()) : obstacle;
     }
 
     /** Only one process can listen at an address, so an older registration there belongs to a killed one. */

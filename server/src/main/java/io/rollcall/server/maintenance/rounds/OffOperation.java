@@ -325,8 +325,8 @@ final class OffOperation implements Coordinator.Operation {
                             ? Stream.<String>empty()
                             : Stream.of(new Progress.Finding(
                                             match.shown(),
-                                            "keeps the weight " + weight
-                                                    + "; remove it with rollcall set --weight none")
+                                            "keeps the weight " + weight + "; remove it with "
+                                                    + Match.command("set --weight none", match.key()))
                                     .describe(request));
                 })
                 .findFirst();

@@ -113,7 +113,8 @@ record ReturnCheck(
             return "is an entry without a health check; register it again, or add --no-restart";
         }
         return restarted.contains(match.application())
-                ? "is an old registration; if its process has ended, wait for its lease or use rollcall cancel"
+                ? "is an old registration; if its process has ended, wait for its lease or use "
+                        + Match.command("cancel", match.key())
                 : "has not restarted; if it need not, add --no-restart";
     }
 
