@@ -3,6 +3,7 @@ package io.rollcall.server.liveness.crashes;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.rollcall.client.loop.Loop;
+import io.rollcall.replication.replica.Replica;
 import io.rollcall.server.platform.network.AllowList;
 import io.rollcall.server.platform.network.PortConnector;
 import java.net.InetAddress;
@@ -58,8 +59,8 @@ final class ConnectQueue {
     private boolean needsWitness;
     private int open;
 
-    ConnectQueue(Loop loop, PortConnector connector, AllowList allowed, ClientRequests requests) {
-        this.witnesses = new Witnesses(requests);
+    ConnectQueue(Loop loop, PortConnector connector, AllowList allowed, ClientRequests requests, Replica replica) {
+        this.witnesses = new Witnesses(requests, replica);
         this.clock = requests::now;
         this.ownAddresses = Caffeine.newBuilder()
                 .maximumSize(MOST_ADDRESSES)

@@ -2,9 +2,14 @@ package io.rollcall.server.liveness.crashes;
 
 import static io.rollcall.server.liveness.crashes.Evidence.SECOND;
 
+import io.rollcall.replication.record.InstanceRecord;
+import io.rollcall.replication.record.NodeId;
+import io.rollcall.replication.replica.Replica;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeSet;
 
 /**
@@ -21,14 +26,17 @@ final class Witnesses {
     private static final int MOST_VISITED = 200;
 
     private final ClientRequests requests;
+    private final Replica replica;
 
     /** When the accepted connects of the last seconds began. */
     private final NavigableSet<Long> accepted = new TreeSet<>();
 
     private Iterator<TrackedInstance> candidates = Collections.emptyIterator();
+    private Iterator<InstanceRecord> strangers = Collections.emptyIterator();
     private long nextAskAt;
 
-    Witnesses(ClientRequests requests) {
+    Witnesses(ClientRequests requests, Replica replica) {
+        this.replica = replica;
         this.requests = requests;
     }
 
@@ -64,6 +72,28 @@ final class Witnesses {
                 if (each.target != null && each.source != null && each.evidence.seemsWell()) {
                     asked += connects.connect(each.target, each.source, result -> {}) ? 1 : 0;
                 }
+            }
+        }
+        if (asked == 0) {
+            askElsewhere(connects);
+        }
+    }
+
+    /** A node that has just restarted, or whose instances were all on one host, has no witness of its own. */
+    private void askElsewhere(ConnectQueue connects) {
+        if (!strangers.hasNext()) {
+            Set<NodeId> homes = new HashSet<>(replica.holds().heardHomes());
+            homes.remove(replica.self());
+            strangers = replica.holds()
+                    .coveredAt(homes)
+                    .filter(record -> record.hold().isClear())
+                    .iterator();
+        }
+        for (int asked = 0; asked < ASKED_AT_ONCE && strangers.hasNext(); asked++) {
+            InstancePort target = InstancePort.of(strangers.next().requireEncoded());
+            if (target != null) {
+                // The record says that its home had permission, so the instance counts as its own registrar.
+                connects.connect(target, target.address(), result -> {});
             }
         }
     }

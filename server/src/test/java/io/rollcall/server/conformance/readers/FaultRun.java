@@ -47,6 +47,9 @@ final class FaultRun implements AutoCloseable {
     /** The longest lease of a client that sends renewals, in seconds. */
     static final int LEASE = 30;
 
+    /** A node asks witnesses together with the connect that follows a failed one, which may take 2 s to fail. */
+    private static final int WITNESS_SECONDS = 4;
+
     private static final int WRITERS_OF_A_KIND = 3;
     private static final int SECONDS_PER_ACTION = 4;
 
@@ -81,6 +84,7 @@ final class FaultRun implements AutoCloseable {
     private final Map<List<VirtualNode>, Long> blockedAt = new HashMap<>();
 
     private boolean readersAreOffline;
+    private int witnessSeconds;
     private long calmSince;
     private long nextCrashAt;
     private int addresses;
@@ -180,7 +184,8 @@ final class FaultRun implements AutoCloseable {
         largerSide.forEach(peer -> sideOf(peer).forEach(node -> truth.meets(node, peer)));
         truth.tick();
         List<String> connects = ports.takeConnects();
-        boolean needsWitness = connects.stream().anyMatch(ports::fails);
+        witnessSeconds = connects.stream().anyMatch(ports::fails) ? WITNESS_SECONDS : Math.max(0, witnessSeconds - 1);
+        boolean needsWitness = witnessSeconds > 0;
         connects.forEach(address -> truth.checkConnect(address, needsWitness));
         readers.forEach(this::check);
     }

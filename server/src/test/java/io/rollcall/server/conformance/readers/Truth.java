@@ -521,7 +521,7 @@ final class Truth {
     /**
      * Fails if no node may have connected to this address in the last second.
      *
-     * @param needsWitness whether a connect has failed in that second
+     * @param needsWitness whether a connect has just failed
      */
     void checkConnect(String address, boolean needsWitness) {
         Facts facts = byAddress.get(address);

@@ -87,6 +87,37 @@ class CrashesInClusterTest {
         assertListedAs("UP");
     }
 
+    /** Starts an instance of SHOP at node b, whose port all nodes reach. */
+    private void startSiblingElsewhere() {
+        fleet.start(cluster.node("b"), "SHOP", "10.0.0.2");
+        cluster.nodes().forEach(node -> node.ports.set("10.0.0.2", 8_080, Result.ACCEPTED));
+        fleet.pass(3);
+    }
+
+    @Test
+    void a_home_without_another_instance_takes_its_witness_from_another_home() {
+        startSiblingElsewhere();
+        shop.losePower();
+        fleet.pass(15);
+        assertListedAs("UNKNOWN");
+    }
+
+    @Test
+    void a_restarted_home_skips_an_instance_that_died_while_it_was_down() {
+        startSiblingElsewhere();
+        cluster.nodes().forEach(node -> node.ports.set("10.0.0.9", 8_080, Result.REFUSED));
+        shop.renews = false;
+        cluster.member("a").stop();
+        fleet.pass(15);
+        assertListedAs("UNKNOWN");
+
+        LocalNode restarted = cluster.member("a").start();
+        restarted.ports.set("10.0.0.9", 8_080, Result.REFUSED);
+        restarted.ports.set("10.0.0.2", 8_080, Result.ACCEPTED);
+        fleet.pass(15);
+        assertListedAs("UNKNOWN");
+    }
+
     /** The living sibling has lost its home too, so only its port can show that half of the group runs. */
     @ParameterizedTest(name = "the node loses power: {0}")
     @CsvSource({"false, REFUSED, 15", "true, UNANSWERED, 20"})
