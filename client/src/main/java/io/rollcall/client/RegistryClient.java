@@ -418,14 +418,14 @@ public final class RegistryClient implements AutoCloseable {
      * outlasts a restart.
      *
      * @param limit longest wait for callers, more than zero; closing can add {@code closeTimeout}
-     * @return false if some callers may still use the instance
+     * @return false if some callers may still use the instance; a warning in the log then says why
      */
     public boolean drainAndClose(Duration limit) {
-        CompletableFuture<Boolean> left = leave(limit);
+        GracefulStop stop = gracefulStop(limit);
         try {
-            return stages.await(left, limit, own::causes);
+            return stop.logged(stages.await(own.callOrElse(stop::run, true), limit, own::causes));
         } catch (RegistryUnavailableException incomplete) {
-            return false;
+            return stop.logged(false);
         } finally {
             close();
         }
@@ -433,14 +433,15 @@ public final class RegistryClient implements AutoCloseable {
 
     /** Same as {@link #drainAndClose}, without blocking. */
     public CompletionStage<Boolean> drainAndCloseAsync(Duration limit) {
-        return stages.ofLookUp(leave(limit)).exceptionally(closed -> false).thenCompose(hasLeft -> closeAsync()
-                .thenApply(closed -> hasLeft));
+        GracefulStop stop = gracefulStop(limit);
+        return stages.ofLookUp(own.callOrElse(stop::run, true))
+                .exceptionally(closed -> false)
+                .thenApply(stop::logged)
+                .thenCompose(hasLeft -> closeAsync().thenApply(closed -> hasLeft));
     }
 
-    private CompletableFuture<Boolean> leave(Duration limit) {
-        Durations.requirePositive("limit", limit);
-        return own.callOrElse(
-                new GracefulStop(own, renewals, limit, settings.lookUp().interval())::run, true);
+    private GracefulStop gracefulStop(Duration limit) {
+        return new GracefulStop(own, renewals, limit, settings.lookUp().interval());
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.rollcall.server.api;
 
+import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.registry.selectors.RuleTarget;
@@ -75,6 +76,11 @@ public record MaintenanceRuleDocument(
         return "rollcall maintenance off " + arguments()
                 + (namespace.equals(Namespace.PUBLIC.name()) ? " --namespace " + namespace : "")
                 + (hasLogin ? " --take-over" : "");
+    }
+
+    /** Returns the reason in brackets if {@link #offCommand} would end the rule without asking for it, or else nothing. */
+    public String reasonNote() {
+        return hasLogin && !reason.isEmpty() ? " (reason '" + Excerpt.of(reason, 120) + "')" : "";
     }
 
     /** Returns a text such as "maintenance of ORDERS --host web-1, set TIME by ann (kernel)". */

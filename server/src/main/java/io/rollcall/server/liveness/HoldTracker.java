@@ -52,7 +52,7 @@ final class HoldTracker {
     private volatile Homes homes = new Homes(Set.of(), Map.of(), false);
     private volatile boolean isTracking;
 
-    /** What this node has found by its own probes of instances whose home is gone. */
+    /** The results of this node's own probes of instances whose home is gone. */
     private volatile PortFindings homeless = PortFindings.NONE;
 
     /** The state of the homes, on which each hold may depend. */

@@ -107,8 +107,8 @@ public final class Maintenance {
                         && age(rule).compareTo(FORGOTTEN_AFTER) > 0)
                 .limit(MOST_NAMED)
                 .map(rule -> RuleDocuments.of(rule, false))
-                .forEach(
-                        rule -> problems.add("The maintenance of " + rule.arguments() + " has kept instances out since "
+                .forEach(rule -> problems.add(
+                        "The maintenance of " + rule.arguments() + rule.reasonNote() + " has kept instances out since "
                                 + rule.since() + "; if it was forgotten, run " + rule.offCommand()));
         parts.rules()
                 .nearlyFull(target -> RulePolicy.maySee(sender, target))

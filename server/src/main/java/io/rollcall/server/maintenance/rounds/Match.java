@@ -82,8 +82,8 @@ record Match(LiveInstance shown, long dirty, boolean isHeld, @Nullable String fa
         }
         return otherRules
                 .findFirst()
-                .map(rule -> "is covered by another rule; end it with "
-                        + RuleDocuments.of(rule, false).offCommand())
+                .map(rule -> RuleDocuments.of(rule, false))
+                .map(rule -> "is covered by another rule" + rule.reasonNote() + "; end it with " + rule.offCommand())
                 .orElse(null);
     }
 

@@ -275,9 +275,9 @@ final class OffOperation implements Coordinator.Operation {
                 .filter(rule -> !rule.target().isEverywhere()
                         && request.mayRead(new Namespace(rule.target().namespace())))
                 .findFirst()
+                .map(rule -> RuleDocuments.of(rule, false))
                 .map(rule -> "no rule in " + request.namespace() + " has this selector; if you mean the one in "
-                        + rule.target().namespace() + ", run "
-                        + RuleDocuments.of(rule, false).offCommand());
+                        + rule.namespace() + rule.reasonNote() + ", run " + rule.offCommand());
     }
 
     private Optional<String> shortfall(Selection selection, Baseline baseline) {

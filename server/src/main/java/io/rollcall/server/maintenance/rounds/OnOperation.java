@@ -355,8 +355,8 @@ final class OnOperation implements Coordinator.Operation {
                         .anyMatch(name -> lastOf.stream()
                                 .anyMatch(lost -> lost.equals(name) || lost.startsWith(name + Selection.AT))))
                 .findFirst()
-                .map(rule -> "first finish another maintenance with "
-                        + RuleDocuments.of(rule, false).offCommand())
+                .map(rule -> RuleDocuments.of(rule, false))
+                .map(rule -> "first finish another maintenance" + rule.reasonNote() + " with " + rule.offCommand())
                 .orElse("start another instance");
         return new ProblemException(
                 ProblemCode.LAST_INSTANCE,

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,12 @@ final class RuleTimers {
     private @Nullable Integer readyProcesses;
 
     private long readySince;
+
+    /** The hashes of the processes that were last ready, under the rules with these stamps. */
+    private Set<Integer> lastReady = Set.of();
+
+    private List<Long> ruleStamps = List.of();
+    private boolean hasRestarted;
 
     /** For each of these processes, the latest time at or after which it has given a sign of life. */
     private final Map<InstanceKey, Long> aliveAt = new HashMap<>();
@@ -85,8 +92,26 @@ final class RuleTimers {
             readyProcesses = processes;
             readySince = now;
             aliveAt.clear();
+            Set<Integer> present =
+                    ready.stream().map(each -> each.identity().hashCode()).collect(Collectors.toSet());
+            hasRestarted |= !present.containsAll(lastReady) && !lastReady.containsAll(present);
+            lastReady = present;
         }
         return now - Math.min(now - readySince, offRunsFor(now).toNanos());
+    }
+
+    /** Forgets the restarts of an earlier maintenance. */
+    void noteRules(List<Long> stamps) {
+        if (!stamps.equals(ruleStamps)) {
+            ruleStamps = stamps;
+            lastReady = Set.of();
+            hasRestarted = false;
+        }
+    }
+
+    /** Whether a process that was ready has been replaced by another one. */
+    boolean hasRestarted() {
+        return hasRestarted;
     }
 
     void noteAlive(InstanceKey key, long since) {

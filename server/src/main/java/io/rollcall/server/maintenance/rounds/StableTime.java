@@ -3,6 +3,7 @@ package io.rollcall.server.maintenance.rounds;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.maintenance.documents.MaintenanceDocument.Wait;
 import io.rollcall.server.maintenance.hosts.Inventory;
+import io.rollcall.server.maintenance.rules.MaintenanceRule;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +36,9 @@ record StableTime(Coordinator coordinator, ReturnCheck check) {
         Selection selection = check.selection();
         Duration stable = selection.request().stable();
         RuleTimers timers = coordinator.timers(selection.targets());
+        timers.noteRules(coordinator.active(selection.targets()).stream()
+                .map(MaintenanceRule::stamp)
+                .toList());
         Optional<Progress> unready = check.waiting();
         if (unready.isPresent()) {
             timers.noteUnready();
@@ -71,7 +75,10 @@ record StableTime(Coordinator coordinator, ReturnCheck check) {
                         coordinator));
     }
 
-    private CompletionStage<Progress> waiting(Progress progress) {
+    private CompletionStage<Progress> waiting(Progress wait) {
+        Progress progress = coordinator.timers(check.selection().targets()).hasRestarted()
+                ? wait.after("instances have restarted after they were ready, so look for a crash in their logs")
+                : wait;
         return CompletableFuture.completedFuture(
                 coordinator.active(check.selection().targets()).isEmpty()
                         ? progress.after("the rule has expired, so its instances may get calls")

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.client.ClientSettings;
 import io.rollcall.client.RegistryClient;
 import io.rollcall.client.internal.servers.Failover;
+import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.logging.CapturedLog;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.Ports;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +31,26 @@ class ClientLogTest {
                     .singleElement()
                     .asString()
                     .contains("'DB'", "add it to its applications");
+        }
+    }
+
+    @Test
+    void a_stop_that_is_too_short_for_pollers_says_how_long_they_need() {
+        try (LocalNode node = new LocalNode();
+                CapturedLog log = new CapturedLog("io.rollcall.client.GracefulStop");
+                RegistryClient client = RegistryClient.start(ClientSettings.builder()
+                        .server(node.serviceUrl())
+                        .withoutLookUp()
+                        .instance("shop", 8080)
+                        .build())) {
+            client.awaitReady(Duration.ofMinutes(1));
+            node.get("/eureka/apps/delta").expect(200);
+
+            assertThat(client.drainAndClose(Duration.ofSeconds(5))).isFalse();
+            assertThat(log.linesWith("limit of 5000 ms"))
+                    .singleElement()
+                    .asString()
+                    .contains("callers poll and need 70 s");
         }
     }
 

@@ -96,6 +96,25 @@ class PipelinesTest {
     }
 
     @Test
+    void off_names_the_restarts_of_this_maintenance_only() {
+        expect("on" + FIRST, "DONE");
+        send(first(), 2);
+        assertThat(deployments.run(node, "off wait=2s" + FIRST)).doesNotContain("restarted");
+        send(first(), 3);
+        expect("off wait=2s" + FIRST, "INSTANCES", "instances have restarted", "stay ready");
+        node.cancel(KEY);
+        expect("off wait=2s" + FIRST, "INSTANCES", "instances have restarted", "0 of 1 ready");
+
+        send(first(), 4);
+        expect("off stable=0s" + FIRST, "DONE");
+        expect("on" + FIRST, "DONE");
+        send(first(), 5);
+        assertThat(deployments.run(node, "off wait=2s" + FIRST))
+                .contains("stay ready")
+                .doesNotContain("restarted");
+    }
+
+    @Test
     void an_instance_that_forbids_checks_gets_no_probe() {
         setPort(PortConnector.Result.ACCEPTED);
         expect("on" + FIRST, "DONE");
@@ -158,6 +177,33 @@ class PipelinesTest {
             assertThat(post(secured, "ci", "on?host=web-1").expect(409).text()).contains("another login");
             post(secured, "ci", "off?host=web-1&force=true").expect(409);
             post(secured, "ci", "off?host=web-1&force=true&take-over=true").expect(200);
+        }
+    }
+
+    @Test
+    void the_advice_to_take_a_rule_over_gives_its_reason(@TempDir Path folder) {
+        try (LocalNode secured = new AccessList(folder)
+                .add("ann", "operate")
+                .add("ci", "operate")
+                .node()) {
+            for (int host = 1; host <= 2; host++) {
+                byte[] body = EurekaJson.registration(deployments.process("ORDERS", "" + host, host));
+                secured.send(
+                                "POST",
+                                "/eureka/apps/ORDERS",
+                                new String(body, StandardCharsets.UTF_8),
+                                "Authorization",
+                                AccessList.basic("ci"),
+                                "Content-Type",
+                                "application/json")
+                        .expect(204);
+            }
+            post(secured, "ann", "on?host=web-1&reason=disk");
+
+            assertThat(post(secured, "ci", "on?host=web-2").text())
+                    .contains("another maintenance (reason 'disk') with rollcall", "--take-over");
+            assertThat(post(secured, "ci", "off?app=orders&id=1").text())
+                    .contains("another rule (reason 'disk'); end it with", "--take-over");
         }
     }
 
