@@ -32,7 +32,7 @@ public final class Reference {
     /** All settings that differ from Eureka's defaults, with the reasons. */
     static final List<String> WHY = List.of(
             "server.tomcat.max-keep-alive-requests=-1: by default Tomcat closes a connection after 100 requests",
-            "server.tomcat.max-connections=-1: by default Tomcat accepts only 8,192 clients that keep their connection",
+            "server.tomcat.max-connections=100000: by default Tomcat keeps only 8,192 connections of clients",
             "eureka.client.register-with-eureka=false, eureka.client.fetch-registry=false: a registry that starts empty"
                     + " and counts only the instances of the load",
             "eureka.server.retention-time-in-m-s-in-delta-queue and delta-retention-timer-interval-in-ms, as"
@@ -43,7 +43,7 @@ public final class Reference {
     private static final Map<String, String> SERVER = Map.of(
             "server.address", "127.0.0.1",
             "server.tomcat.max-keep-alive-requests", "-1",
-            "server.tomcat.max-connections", "-1",
+            "server.tomcat.max-connections", "100000",
             "eureka.instance.hostname", "localhost",
             "eureka.client.fetch-registry", "false",
             // The server ignores a peer URL with its own host name.
