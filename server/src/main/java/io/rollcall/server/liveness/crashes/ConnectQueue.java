@@ -1,14 +1,10 @@
 package io.rollcall.server.liveness.crashes;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
-import io.rollcall.client.loop.Loop;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.server.platform.network.AllowList;
 import io.rollcall.server.platform.network.PortConnector;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -45,9 +41,6 @@ final class ConnectQueue {
     private static final long LATEST_FAILURE_NANOS =
             PortConnector.TIMEOUT.plusSeconds(1).toNanos();
 
-    /** Clients choose their addresses, so the cache of {@link #isOwn} needs a limit. */
-    private static final int MOST_ADDRESSES = 1_000;
-
     final Witnesses witnesses;
 
     private final LongSupplier clock;
@@ -55,19 +48,12 @@ final class ConnectQueue {
     private final AllowList allowed;
     private final Map<Priority, Map<Object, Runnable>> waiting = new EnumMap<>(Priority.class);
     private final Map<PortConnector.Result, Long> results = new ConcurrentHashMap<>();
-    private final Cache<InetAddress, Boolean> ownAddresses;
     private boolean needsWitness;
     private int open;
 
-    ConnectQueue(Loop loop, PortConnector connector, AllowList allowed, ClientRequests requests, Replica replica) {
+    ConnectQueue(PortConnector connector, AllowList allowed, ClientRequests requests, Replica replica) {
         this.witnesses = new Witnesses(requests, replica);
         this.clock = requests::now;
-        this.ownAddresses = Caffeine.newBuilder()
-                .maximumSize(MOST_ADDRESSES)
-                .expireAfterWrite(Duration.ofSeconds(10))
-                .ticker(loop::nanos)
-                .executor(Runnable::run)
-                .build();
         this.connector = connector;
         this.allowed = allowed;
     }
@@ -114,7 +100,7 @@ final class ConnectQueue {
 
     /** A client on this machine calls localhost, but Spring registers the address of an interface. */
     private boolean isOwn(InstancePort port, InetAddress source) {
-        return source.isLoopbackAddress() && ownAddresses.get(port.address(), connector::isOwn);
+        return source.isLoopbackAddress() && connector.isOwn(port.address());
     }
 
     /** Like the other method, but doubles the connect and asks witnesses as the attempt says. */

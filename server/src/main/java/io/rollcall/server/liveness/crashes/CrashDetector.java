@@ -98,7 +98,7 @@ public final class CrashDetector implements AutoCloseable {
         this.pauses = pauses;
         this.coverage = new CoverageCount(replica, requests);
         this.connects =
-                new ConnectQueue(loop, environment.connector(loop), Exposure.allowedTargets(config), requests, replica);
+                new ConnectQueue(environment.connector(loop), Exposure.allowedTargets(config), requests, replica);
         this.intervalNanos = config.get(Keys.HEALTH_PROBE_INTERVAL).toNanos();
         this.homeless = new HomelessPorts(
                 replica, connects, requests::now, intervalNanos, this::addEvent, () -> scheduleRound(0));

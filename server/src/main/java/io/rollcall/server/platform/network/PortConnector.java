@@ -25,7 +25,7 @@ public interface PortConnector {
     /** Starts a connect. A later task of the loop calls {@code whenDone}. The caller limits the number of connects. */
     void connect(InetSocketAddress target, Consumer<Result> whenDone);
 
-    /** Whether an interface of this machine has the address. It may take a millisecond. */
+    /** Whether an interface of this machine has the address. The answer may be some seconds old. */
     default boolean isOwn(InetAddress address) {
         return false;
     }

@@ -14,7 +14,9 @@ import java.nio.channels.UnsupportedAddressTypeException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +38,9 @@ public final class SocketConnector implements PortConnector, AutoCloseable {
     private static final Duration LINGER = Duration.ofSeconds(30);
     private static final int MOST_LINGERING = 512;
 
+    /** Listing the interfaces takes several system calls, so one list serves all instances for this long. */
+    private static final Duration OWN_ADDRESSES_AGE = Duration.ofSeconds(10);
+
     private final Loop loop;
     private final Queue<Attempt> connecting = new ArrayDeque<>();
     private final Queue<Attempt> lingering = new ArrayDeque<>();
@@ -44,12 +49,15 @@ public final class SocketConnector implements PortConnector, AutoCloseable {
     private boolean isClosed;
     private long resumedAt;
     private long polls;
+    private Set<InetAddress> ownAddresses = Set.of();
+    private long listOwnAt;
 
     private record Attempt(SocketChannel channel, long startedAt, Consumer<Result> whenDone) {}
 
     public SocketConnector(Loop loop) {
         this.loop = loop;
         this.resumedAt = loop.nanos();
+        this.listOwnAt = loop.nanos();
     }
 
     @Override
@@ -74,11 +82,17 @@ public final class SocketConnector implements PortConnector, AutoCloseable {
 
     @Override
     public boolean isOwn(InetAddress address) {
-        try {
-            return NetworkInterface.getByInetAddress(address) != null;
-        } catch (SocketException unknown) {
-            return false;
+        if (loop.nanos() - listOwnAt >= 0) {
+            listOwnAt = loop.nanos() + OWN_ADDRESSES_AGE.toNanos();
+            try {
+                ownAddresses = NetworkInterface.networkInterfaces()
+                        .flatMap(NetworkInterface::inetAddresses)
+                        .collect(Collectors.toSet());
+            } catch (SocketException failed) {
+                log.debug("the addresses of this machine cannot be listed", failed);
+            }
         }
+        return ownAddresses.contains(address);
     }
 
     private void pollSoon() {

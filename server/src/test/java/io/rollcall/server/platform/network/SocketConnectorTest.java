@@ -8,6 +8,7 @@ import io.rollcall.testkit.ManualLoop;
 import io.rollcall.testkit.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
@@ -34,6 +35,14 @@ class SocketConnectorTest {
             return !results.isEmpty();
         });
         return results.get(0);
+    }
+
+    @Test
+    void only_the_addresses_of_this_machine_are_its_own() throws IOException {
+        assertThat(NetworkInterface.networkInterfaces().flatMap(NetworkInterface::inetAddresses))
+                .isNotEmpty()
+                .allMatch(connector::isOwn);
+        assertThat(connector.isOwn(InetAddress.getByName("203.0.113.77"))).isFalse();
     }
 
     @Test
