@@ -114,7 +114,6 @@ final class AppendRequests {
         } else if (appender.onFollowerTerm(reply.getTerm())) {
             return;
         }
-        appender.getLeaderState().onAppendEntriesReply(appender, reply);
         appender.notifyLogAppender();
     }
 

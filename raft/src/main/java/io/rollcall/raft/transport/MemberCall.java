@@ -6,6 +6,10 @@ public enum MemberCall {
     VOTE(1),
     START_ELECTION(2),
     INSTALL_SNAPSHOT(3),
+    /**
+     * Asks the leader for a heartbeat, which carries the commit index. The answer is empty. The engine's own read index
+     * would send heartbeats to all followers, and its bookkeeping can throw a {@code ConcurrentModificationException}.
+     */
     READ_INDEX(4),
     WRITE(5),
     GROUP_LIST(6),

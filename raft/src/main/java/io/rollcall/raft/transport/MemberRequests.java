@@ -26,7 +26,6 @@ import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.Empty;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
@@ -124,9 +123,9 @@ final class MemberRequests implements LinkPort.Requests {
                 send(answer, server.startLeaderElection(StartLeaderElectionRequestProto.parseFrom(body)));
             case INSTALL_SNAPSHOT -> send(answer, durable.install(InstallSnapshotRequestProto.parseFrom(body)));
             case READ_INDEX -> {
-                ReadIndexRequestProto request = ReadIndexRequestProto.parseFrom(body);
-                var engine = (RaftServerAsynchronousProtocol) MemberRpc.division(server, request.getServerRequest());
-                send(answer, engine.readIndexAsync(request), reply -> reply);
+                ReadIndexRequestProto.parseFrom(body);
+                rpc.appender(RaftPeerId.valueOf(from)).ifPresent(EntryAppender::triggerHeartbeat);
+                send(answer, Empty.getDefaultInstance());
             }
             case LEADER_LOST -> {
                 String leader = RaftPeerIdProto.parseFrom(body).getId().toStringUtf8();
