@@ -719,7 +719,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Compiles only the changed files, and not the classes that use them. See docs/testing.md. -->
+    <!-- Compiles only the changed files, and not the classes that use them. See docs/internals/testing.md. -->
     <profile>
       <id>quick</id>
       <properties>
@@ -896,7 +896,7 @@
         </pluginManagement>
       </build>
     </profile>
-    <!-- mvn verify -Psystem: the tests with processes, real time and other programs. See docs/testing.md. -->
+    <!-- mvn verify -Psystem: the tests with processes, real time and other programs. See docs/internals/testing.md. -->
     <profile>
       <id>system</id>
       <modules>

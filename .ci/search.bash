@@ -1,4 +1,4 @@
-# Runs the random tests with new seeds: .ci/run search MINUTES [NAME...]. docs/testing.md describes the output.
+# Runs the random tests with new seeds: .ci/run search MINUTES [NAME...]. docs/internals/testing.md describes the output.
 
 # A name, the property for the number of seeds, the seeds of one batch, and Maven's arguments. Small batches report
 # failures early. Without a property, a batch counts as one seed.

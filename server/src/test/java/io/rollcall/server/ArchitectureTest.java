@@ -150,7 +150,7 @@ class ArchitectureTest {
             String source = Files.readString(file);
             assertThat(source.contains("@Tag(\"system\")")
                             || !realTime.matcher(source).find())
-                    .as("%s keeps to the rules of docs/testing.md", file)
+                    .as("%s keeps to the rules of docs/internals/testing.md", file)
                     .isTrue();
         });
     }

@@ -56,7 +56,6 @@ class FirstExamplesIT {
             entry("runbook.md", "RunbookTest"),
             entry("security.md", "SecurityGuideIT"),
             entry("spring-boot.md", "SpringBootPageTest and TutorialIT"),
-            entry("testing.md", "it runs the tests"),
             entry("tutorial.md", "TutorialIT"),
             entry("upgrade.md", "a second release"));
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that the docs list exactly the tests of the kit that Eureka fails. */
 class ConformanceTableTest {
-    private static final Path PAGE = Path.of("..", "docs", "testing.md");
+    private static final Path PAGE = Path.of("..", "docs", "internals", "testing.md");
     private static final List<Class<?>> KIT = List.of(
             ReceivedBatchesTest.class,
             ReplicatedRequestsTest.class,

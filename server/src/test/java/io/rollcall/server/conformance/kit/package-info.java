@@ -6,7 +6,7 @@
  * has the kit as a peer, and the tests change the target as clients. {@link
  * io.rollcall.server.conformance.kit.OldPeer}, a WireMock, then gives every answer that an old server may give. The kit
  * uses only HTTP: {@code mvn -pl server -am test -Dgroups=conformance -Dtarget=http://host:port/eureka/} runs it against any
- * server. Without a target, it starts a Rollcall node. {@code docs/testing.md} says where Eureka fails.
+ * server. Without a target, it starts a Rollcall node. {@code docs/internals/testing.md} says where Eureka fails.
  */
 @NullMarked
 package io.rollcall.server.conformance.kit;

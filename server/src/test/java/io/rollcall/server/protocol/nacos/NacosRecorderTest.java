@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** Writes the recordings of {@link NacosReplayTest}. docs/testing.md describes the Nacos server that it needs. */
+/** Writes the recordings of {@link NacosReplayTest}. docs/internals/testing.md describes the Nacos server that it needs. */
 @Tag("system")
 @EnabledIfSystemProperty(named = "nacos.record", matches = "\\d+")
 class NacosRecorderTest {
