@@ -244,7 +244,7 @@ public record ClientSettings(
 
         /**
          * Turns watching off: the client only polls. By default it watches a server that can push, receives each change
-         * within milliseconds, and polls only while no server can push.
+         * within milliseconds, and polls only while no server can push. Only a watch tells the client that a node is stale.
          */
         public Builder withoutWatch() {
             this.watch = false;
@@ -265,7 +265,12 @@ public record ClientSettings(
             return this;
         }
 
-        /** Sets the file that keeps the registry for a start without servers. Default: none. */
+        /**
+         * Sets the file that keeps the registry for a start without servers. Default: none.
+         *
+         * <p>The file also keeps the names that were looked up on demand, and the next run follows them from its start.
+         * A name leaves the file after seven days without a look-up. Delete the file before a start to forget it sooner.
+         */
         public Builder snapshot(Path file) {
             this.snapshot = file;
             return this;

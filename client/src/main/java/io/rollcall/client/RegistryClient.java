@@ -254,7 +254,8 @@ public final class RegistryClient implements AutoCloseable {
 
     /**
      * Registers an instance after the start of this client, for example when its port is known. The client renews its
-     * lease from then on. Waits until a server has accepted it.
+     * lease from then on. Waits until a server has accepted it. Only an invalid instance (status 400) counts as rejected.
+     * After any other error, such as a missing permission, the client retries.
      *
      * @param limit longest wait, more than zero
      * @throws RegistryUnavailableException if no server accepted it in time; the client keeps trying
@@ -413,6 +414,9 @@ public final class RegistryClient implements AutoCloseable {
     /**
      * Stops without failed calls: drains this client's instance, cancels it, waits until its callers know, and {@linkplain
      * #close closes} the client. Keep serving until this method returns. It closes the client whatever fails.
+     *
+     * <p>The instance is DOWN for up to 5 s before it is cancelled. If a watching caller has not confirmed by then, this
+     * method waits for its whole limit. A Eureka server has no drains, so there it waits for {@code refreshInterval}.
      *
      * <p>If an operator has taken the instance out of service, its entry stays until its lease ends, so that this
      * outlasts a restart.
