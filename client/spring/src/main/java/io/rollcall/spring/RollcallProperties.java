@@ -15,24 +15,24 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * The properties of the starter.
  *
  * @param enabled whether this application uses the registry
- * @param servers base URLs of the registry's servers; a name and a password may stand before the host
- * @param trustedFile certificates (PEM) of the authorities behind https servers; those of Java by default
- * @param zone the zone of this application, whose servers and instances it prefers; also its metadata entry zone
- * @param order place of this registry among several discovery clients; the lowest is asked first
- * @param refreshInterval time between two polls while no server can push changes
- * @param startTimeout limit of each wait at the start (first list, declared services, registration); zero does not wait
- * @param distrust how long the registry must report that most instances are gone until they get no more calls
- * @param serversByZone instead of servers: their URLs by zone; without zone, the first zone is asked first
+ * @param servers URLs of the nodes, which may contain NAME:PASSWORD@
+ * @param trustedFile CA certificates (PEM) for https URLs; Java's trust store by default
+ * @param zone zone whose nodes and instances the application prefers; also sets the metadata zone
+ * @param order position among several discovery clients; the lowest is asked first
+ * @param refreshInterval poll interval while no node can push changes
+ * @param startTimeout timeout of each wait at startup (registry, preloaded services, registration); zero does not wait
+ * @param distrust how long the application keeps its instances when the registry suddenly loses most of them
+ * @param serversByZone replaces servers with URLs by zone; without zone, the first zone is asked first
  * @param lookUp whether the application reads the registry; if not, it finds no instance
- * @param onlyUp whether look-ups return only instances that are UP
- * @param connectTimeout longest time to connect to a server
- * @param requestTimeout longest time to register, renew or cancel at one server
+ * @param onlyUp whether lookups return only instances that are UP
+ * @param connectTimeout timeout for connecting to a node
+ * @param requestTimeout timeout for a registration, heartbeat or deregistration at one node
  * @param namespace namespace in which the application registers and looks up; public by default
- * @param onDemand whether the application follows a service from its first look-up, instead of the whole registry
- * @param applications services that it loads at its start; without on-demand, it finds only these and itself
+ * @param onDemand whether the application loads each service at its first lookup, instead of the whole registry
+ * @param applications services to load at startup; without on-demand, the application finds only these and itself
  * @param tokenFile file with a token for servers whose URL has no password; read before each request
  * @param keyFile private key (PEM) of the client certificate; read before each request
- * @param certificatesFile client certificate (PEM), and those that lead up to its authority
+ * @param certificatesFile client certificate (PEM) with its chain
  */
 @ConfigurationProperties(RollcallProperties.PREFIX)
 public record RollcallProperties(
@@ -180,22 +180,22 @@ public record RollcallProperties(
      * The instance that this application registers.
      *
      * @param register whether the application registers itself
-     * @param application name under which others find it; spring.application.name by default
+     * @param application name under which the application registers; spring.application.name by default
      * @param id unique name of this instance; host:application:port by default
-     * @param hostname host that others call; that of this machine by default
-     * @param ipAddress address of this machine; that of its first network card by default
-     * @param preferIpAddress whether others call the address instead of the host name
-     * @param port port that others call; that of the web server by default
-     * @param secure whether others call it with TLS; by default, if server.ssl is set
+     * @param hostname host name that callers use; this machine's by default
+     * @param ipAddress IP address that callers use; that of the first network interface by default
+     * @param preferIpAddress whether callers use the IP address instead of the host name
+     * @param port port that callers use; the web server's by default
+     * @param secure whether callers use TLS; true by default if server.ssl is set
      * @param initialStatus STARTING ends when the application accepts traffic; OUT_OF_SERVICE and DOWN stay
-     * @param renewal time between two renewals, in whole seconds
-     * @param lease time after the last renewal until the instance expires, in whole seconds
-     * @param metadata free entries, such as zone and weight
-     * @param virtualAddress comma-separated names by which callers find it; application by default
-     * @param secureVirtualAddress the same for Eureka clients that ask for TLS; application by default
+     * @param renewal heartbeat interval, in whole seconds
+     * @param lease time after the last heartbeat until the instance expires, in whole seconds
+     * @param metadata metadata of the instance, such as zone and weight
+     * @param virtualAddress comma-separated names by which callers find the instance; application by default
+     * @param secureVirtualAddress virtual address for Eureka clients that ask for TLS; application by default
      * @param group name of a group of applications, for tools that read it
-     * @param securePort port for TLS if it differs from port; 0 is that of the web server
-     * @param plain whether port accepts calls without TLS; by default, if secure is false
+     * @param securePort TLS port, if it differs from port; 0 means the web server's
+     * @param plain whether port accepts calls without TLS; true by default unless secure is true
      */
     public record Own(
             @DefaultValue("true") boolean register,
@@ -272,7 +272,7 @@ public record RollcallProperties(
      * Whether the health of the application decides its status.
      *
      * @param enabled whether the instance is DOWN while the actuator's health is not UP
-     * @param interval time between two checks of the health
+     * @param interval interval between health checks
      */
     public record HealthCheck(@DefaultValue("false") boolean enabled, @DefaultValue("30s") Duration interval) {
         public HealthCheck {
@@ -285,8 +285,8 @@ public record RollcallProperties(
     /**
      * How the application leaves.
      *
-     * @param drainTimeout longest time until all clients that watch know that it leaves; zero does not wait
-     * @param waitForPollers longest time to wait for clients that poll or cache
+     * @param drainTimeout longest wait at shutdown for callers that watch the registry; zero does not wait
+     * @param waitForPollers longest wait at shutdown for callers that poll or cache
      */
     public record Stop(@DefaultValue("10s") Duration drainTimeout, @DefaultValue("0s") Duration waitForPollers) {}
 
