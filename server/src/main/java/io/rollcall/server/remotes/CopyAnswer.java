@@ -4,8 +4,10 @@ import io.rollcall.server.cluster.TextCodec;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The answer to a {@link CopyQuestion}. */
 sealed interface CopyAnswer permits CopyAnswer.State, CopyPage {
@@ -17,13 +19,19 @@ sealed interface CopyAnswer permits CopyAnswer.State, CopyPage {
         STALE
     }
 
-    record State(Duration age, Link link) implements CopyAnswer {
+    /** The unconfirmed applications travel in further lines, which release 8 ignores. */
+    record State(Duration age, Link link, Set<String> unconfirmed) implements CopyAnswer {
+        private static final String UNCONFIRMED = "unconfirmed ";
         private static final Pattern FORM = Pattern.compile("(\\d{1,12}) (current|stale|new)");
 
         /** Encodes the state. The age is rounded up, so that passing a copy between nodes never makes it seem newer. */
         @Override
         public String text() {
-            return (age.toMillis() + 1) + " " + link.name().toLowerCase(Locale.ROOT);
+            return (age.toMillis() + 1) + " " + link.name().toLowerCase(Locale.ROOT)
+                    + unconfirmed.stream()
+                            .sorted()
+                            .map(name -> "\n" + UNCONFIRMED + name)
+                            .collect(Collectors.joining());
         }
     }
 
@@ -35,6 +43,10 @@ sealed interface CopyAnswer permits CopyAnswer.State, CopyPage {
             return CopyPage.parse(text);
         }
         Duration age = Duration.ofMillis(Long.parseLong(state.group(1)));
-        return Optional.of(new State(age, Link.valueOf(state.group(2).toUpperCase(Locale.ROOT))));
+        Set<String> unconfirmed = text.lines()
+                .filter(line -> line.startsWith(State.UNCONFIRMED))
+                .map(line -> line.substring(State.UNCONFIRMED.length()))
+                .collect(Collectors.toUnmodifiableSet());
+        return Optional.of(new State(age, Link.valueOf(state.group(2).toUpperCase(Locale.ROOT)), unconfirmed));
     }
 }

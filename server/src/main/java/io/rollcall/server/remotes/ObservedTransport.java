@@ -12,6 +12,7 @@ import io.rollcall.client.model.internal.InstanceUpdate;
 import io.rollcall.client.model.internal.Standing;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,13 +21,15 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reports what the Java client keeps to itself: failures and full lists. The observer hears of each before the client. */
+/** Reports what the Java client keeps to itself: failures, full lists and unconfirmed applications. The observer hears of each before the client. */
 final class ObservedTransport implements RegistryTransport {
     /** Called on the loop. */
     interface Observer {
         void failed(ServerAddress server, RegistryReply reply);
 
         void listed(List<RegisteredInstance> all);
+
+        void unconfirmed(Set<String> applications);
     }
 
     /** The hash of a delta has only counts, so only a full list repairs a missed replacement of an instance. */
@@ -64,6 +67,8 @@ final class ObservedTransport implements RegistryTransport {
     private void observe(ServerAddress server, boolean isFull, RegistryReply reply) {
         boolean hasNoDeltas = reply instanceof RegistryReply.Unknown || reply.equals(new RegistryReply.Refused(403));
         if (reply instanceof RegistryReply.Listed listed) {
+            // Only a watch names them, so earlier ones may be outdated.
+            observer.unconfirmed(Set.of());
             if (isFull) {
                 fullListNanos = loop.nanos();
                 observer.listed(listed.applications().instances().toList());
@@ -95,9 +100,10 @@ final class ObservedTransport implements RegistryTransport {
 
     private Consumer<WatchSignal> observed(ServerAddress server, Consumer<WatchSignal> signals) {
         List<RegisteredInstance> snapshot = new ArrayList<>();
+        Set<String> unconfirmed = new HashSet<>();
         return received -> {
             WatchSignal signal = withoutBorrowed(received);
-            loop.execute(() -> observe(server, snapshot, signal));
+            loop.execute(() -> observe(server, snapshot, unconfirmed, signal));
             signals.accept(signal);
         };
     }
@@ -131,8 +137,16 @@ final class ObservedTransport implements RegistryTransport {
     }
 
     /** A refused watch is no failure: the client polls instead. */
-    private void observe(ServerAddress server, List<RegisteredInstance> snapshot, WatchSignal signal) {
-        if (signal instanceof WatchSignal.Snapshot part) {
+    private void observe(
+            ServerAddress server, List<RegisteredInstance> snapshot, Set<String> unconfirmed, WatchSignal signal) {
+        if (signal instanceof WatchSignal.Unconfirmed named) {
+            unconfirmed.clear();
+            unconfirmed.addAll(named.applications());
+            observer.unconfirmed(Set.copyOf(unconfirmed));
+        } else if (signal instanceof WatchSignal.Beat) {
+            // A new stream begins with a beat, and sends no event if it has no such application.
+            observer.unconfirmed(Set.copyOf(unconfirmed));
+        } else if (signal instanceof WatchSignal.Snapshot part) {
             snapshot.addAll(part.instances());
             if (part.complete()) {
                 observer.listed(List.copyOf(snapshot));

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +39,7 @@ final class PeerCopies {
     private boolean hasAsked;
     private boolean hasTaken;
 
-    private record Offer(String peer, long confirmedNanos) {}
+    private record Offer(String peer, long confirmedNanos, Set<String> unconfirmed) {}
 
     PeerCopies(NodeContext node, RemoteNamespace namespace, RemoteLink link, Copy copy, Loop loop, Duration keep) {
         this.node = node;
@@ -97,7 +98,7 @@ final class PeerCopies {
                 } else if (state.link() == CopyAnswer.Link.STALE) {
                     readers.remove(peer);
                 }
-                offers.add(new Offer(peer, askedNanos - state.age().toNanos()));
+                offers.add(new Offer(peer, askedNanos - state.age().toNanos(), state.unconfirmed()));
             }
         });
         return offers.stream().max(Comparator.comparingLong(offer -> offer.confirmedNanos - askedNanos));
@@ -128,6 +129,7 @@ final class PeerCopies {
 
     private void take(Offer offer, CopyPage page) {
         readers.replace(offer.peer, loop.nanos());
+        namespace.setUnconfirmed(offer.unconfirmed);
         if (!page.buckets().isEmpty()) {
             link.copyChanged();
             if (!copy.replace(page.instances(), key -> page.buckets().contains(CopyPage.bucket(key)))) {
@@ -156,7 +158,7 @@ final class PeerCopies {
         }
         CopyQuestion.Page page = asked.page();
         if (page == null) {
-            return Optional.of(new CopyAnswer.State(age.get(), standing));
+            return Optional.of(new CopyAnswer.State(age.get(), standing, namespace.unconfirmed()));
         }
         return page.peer().equals(node.config().get(Keys.NAME))
                 ? Optional.of(CopyPage.of(namespace.copies().values(), page.firstBucket(), page.askersDigests()))

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -258,6 +259,11 @@ final class RemoteLink implements ObservedTransport.Observer {
         if (hasFailedSinceRead() && access.remote().kind() != Remote.Kind.KUBERNETES) {
             copy.retainIfRestarted(all);
         }
+    }
+
+    @Override
+    public void unconfirmed(Set<String> applications) {
+        namespace.setUnconfirmed(applications);
     }
 
     /** Must run at least once a second. */

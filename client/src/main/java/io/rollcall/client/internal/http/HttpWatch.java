@@ -192,6 +192,7 @@ public final class HttpWatch implements RegistryTransport.Stream {
                 case "changes" -> emit(RollcallJson.readChanges(data, id));
                 case "registry" -> emit(RollcallJson.readOverview(data));
                 case "standing" -> emit(new WatchSignal.StandingChanged(RollcallJson.readStanding(data)));
+                case "unconfirmed" -> emit(RollcallJson.readUnconfirmed(data));
                 case "confirm" -> {
                     String receipt = RollcallJson.readReceipt(data);
                     emit(new WatchSignal.ConfirmationWanted(() -> receipts.accept(receipt, HttpWatch.this)));

@@ -169,6 +169,16 @@ final class RollcallJson {
                 .orElse(Standing.CURRENT);
     }
 
+    static WatchSignal.Unconfirmed readUnconfirmed(byte[] json) {
+        return Json.readObject(json, parser -> {
+            List<String> names = List.of();
+            for (String field = Json.firstField(parser); field != null; field = Json.nextField(parser)) {
+                names = field.equals("applications") ? texts(parser, field) : names;
+            }
+            return new WatchSignal.Unconfirmed(List.copyOf(names));
+        });
+    }
+
     /** Reads a {@code confirm} event. */
     static String readReceipt(byte[] json) {
         String receipt = Json.readObject(json, parser -> textField(parser, "receipt"));

@@ -64,6 +64,9 @@ public sealed interface WatchSignal {
     /** The server reports a change in how up to date its list is. Each stream begins with {@link Standing#CURRENT}. */
     record StandingChanged(Standing standing) implements WatchSignal {}
 
+    /** The applications of which the server has only held instances or outdated pods. Each stream begins with none. */
+    record Unconfirmed(List<String> applications) implements WatchSignal {}
+
     /**
      * The server asks this client to confirm a drain.
      *

@@ -104,7 +104,7 @@ public final class Borrowed {
             case "OWN_HELD" ->
                 "Callers get rank 3 of 4: own instances that are held. No current fallback offers one that is up.";
             case "STALE_FALLBACK" ->
-                "Callers get rank 4 of 4: a fallback that cannot be read, or whose instances are held.";
+                "Callers get rank 4 of 4: a fallback that cannot be read, or that has only held instances or outdated pods.";
             case "NONE" -> "Neither this namespace nor a fallback offers an instance that is up.";
             default -> "Callers get the rank " + Words.printable(ranking.rank()) + ".";
         };

@@ -174,7 +174,37 @@ public final class ComposedViews {
         return borrowed.doubts().isStale(copied);
     }
 
-    /** Counts the instances that callers get from joined sources, except pods and those of remotes that cannot be read. */
+    /**
+     * The sorted applications for which a namespace can offer another region only held instances or stale pods. A failover
+     * of this namespace does not change the result, so two regions that borrow from each other cannot switch back and forth.
+     */
+    public List<String> unconfirmed(Namespace namespace) {
+        Doubts doubts = borrowed.doubts();
+        List<Namespace> pods = origins(namespace).stream()
+                .filter(source ->
+                        podsIn(source).filter(RemoteNamespace::isShared).isPresent())
+                .toList();
+        Stream<StoredName> doubted = Stream.concat(
+                doubts.holds().byApplication().keySet().stream()
+                        .filter(held -> held.namespace().equals(namespace)),
+                pods.stream()
+                        .flatMap(source -> publisher.own(source).applications().names().stream()
+                                .map(name -> StoredName.of(source, name)))
+                        .filter(doubts::isStale));
+        return doubted.map(StoredName::shown)
+                .distinct()
+                .filter(name -> Stream.concat(
+                                Stream.of(namespace),
+                                fallbacks.excepts(namespace, name) ? Stream.empty() : pods.stream())
+                        .flatMap(source -> Stream.ofNullable(
+                                publisher.own(source).applications().get(name)))
+                        .map(doubts::source)
+                        .noneMatch(source -> !source.isStale() && source.hasLiving()))
+                .sorted()
+                .toList();
+    }
+
+    /** Counts the instances that callers get from joined sources, except pods and stale copies. */
     public Census joinedCensus(StoredName application) {
         List<Namespace> joined = fallbacks.joined(application.namespace());
         return joined.isEmpty()

@@ -11,7 +11,6 @@ import io.rollcall.server.registry.view.RegistryView.Part;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,9 +62,6 @@ final class Layer {
      * kept.
      */
     private final Map<String, Long> switchedNanos = new LinkedHashMap<>(16, 0.75f, true);
-
-    /** The applications whose {@link Join#isBackingOff join is backing off}. */
-    private final Set<String> backingOff = new HashSet<>();
 
     private volatile State state;
 
@@ -153,8 +149,6 @@ final class Layer {
                 .toList();
         expired.forEach(switchedNanos::remove);
         names.addAll(expired);
-        names.addAll(backingOff);
-        backingOff.clear();
 
         Map<String, Part> parts = new HashMap<>();
         for (String name : names) {
@@ -211,9 +205,6 @@ final class Layer {
         if (sources.joins(name)) {
             join = known == null || known.join == null ? new Join() : known.join;
             borrowing = borrowing(name, sources, join.update(name, sources, nanos, oldestNanos));
-            if (join.isBackingOff()) {
-                backingOff.add(name);
-            }
         }
         Choice choice = known != null && known.borrowing.equals(borrowing)
                 ? known.choice

@@ -8,7 +8,7 @@ public enum Rank {
     CURRENT_FALLBACK,
     /** Own instances whose leases have expired. They may be alive behind a network fault. */
     OWN_HELD,
-    /** A remote that cannot be read, or a namespace whose instances are held. */
+    /** A remote that cannot be read, or a remote or namespace whose instances are held. */
     STALE_FALLBACK,
     /** No source has an instance that is UP, so callers get the own and the joined ones. */
     NONE

@@ -80,6 +80,11 @@ public final class RemoteNamespace {
         return marks.contains(Destination.KUBERNETES);
     }
 
+    /** Whether other regions get the copies. */
+    boolean isShared() {
+        return !marks.contains(Origin.KEY);
+    }
+
     public List<ServiceNote> notes() {
         return notes;
     }
@@ -132,6 +137,15 @@ public final class RemoteNamespace {
     /** Sets whether the copies have the {@link Rank} of a remote that cannot be read. */
     public void setStale(boolean isStale) {
         borrowed.doubt(before -> before.withStale(namespace, isStale && !isOccupied));
+    }
+
+    /** The same for single applications: see {@link ComposedViews#unconfirmed}. */
+    public void setUnconfirmed(Set<String> applications) {
+        borrowed.doubt(before -> before.withUnconfirmed(namespace, isOccupied ? Set.of() : applications));
+    }
+
+    public Set<String> unconfirmed() {
+        return borrowed.doubts().unconfirmed().getOrDefault(namespace, Set.of());
     }
 
     /** Only for a Kubernetes remote. */

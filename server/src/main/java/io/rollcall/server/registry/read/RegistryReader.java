@@ -129,6 +129,11 @@ public final class RegistryReader {
         return views.joinedCensus(application);
     }
 
+    /** See {@link ComposedViews#unconfirmed}. */
+    public List<String> unconfirmed(Namespace namespace) {
+        return views.unconfirmed(namespace);
+    }
+
     /** Empty if the namespace has no fallback. */
     public Optional<Ranking> ranking(Namespace namespace, String application) {
         return views.ranking(namespace, application);

@@ -2,6 +2,7 @@ package io.rollcall.server.registry.watch;
 
 import io.rollcall.client.model.internal.Standing;
 import io.rollcall.client.wire.EurekaJson;
+import io.rollcall.server.registry.format.JsonBytes;
 import io.rollcall.server.registry.format.Pieces;
 import java.util.Arrays;
 import java.util.List;
@@ -71,6 +72,12 @@ enum WatchFormat {
 
     static byte[] standing(Standing standing) {
         return EurekaJson.utf8("event: standing\ndata: {\"standing\":\"" + standing + "\"}\n\n");
+    }
+
+    static byte[] unconfirmed(List<String> applications) {
+        JsonBytes names = new JsonBytes(256);
+        applications.forEach(name -> names.add(names.length() == 0 ? "" : ",").add(EurekaJson.quoted(name)));
+        return joined("event: unconfirmed\ndata: {\"applications\":[", names.toArray(), "]}\n\n");
     }
 
     static byte[] confirm(UUID receipt) {

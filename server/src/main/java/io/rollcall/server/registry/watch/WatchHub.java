@@ -177,6 +177,8 @@ public final class WatchHub implements Audience {
             end(watcher);
             return;
         }
+        // This precedes the first beat, so that a relay that reconnects never takes held instances for living ones.
+        serveRelay(watcher);
         Duration patience = watcher.request.patience();
         if (patience != null) {
             watcher.timer = loop.after(patience, () -> timeOut(watcher));
@@ -188,7 +190,6 @@ public final class WatchHub implements Audience {
             writer.announce(watcher, standing);
         }
         watchers.add(watcher);
-        countRelay(watcher);
         join(watcher);
         if (!ticking) {
             ticking = true;
@@ -196,11 +197,17 @@ public final class WatchHub implements Audience {
         }
     }
 
-    /** Counts the callers of a relay as one poller. They still count for some minutes after its connection has ended. */
-    private void countRelay(Watcher watcher) {
+    /**
+     * Counts the callers of a relay as one poller, also for some minutes after its connection has ended. Tells the relay
+     * which applications it must not count as living.
+     */
+    private void serveRelay(Watcher watcher) {
         Duration delay = watcher.request.relayDelay();
         if (!delay.isZero()) {
             pollers.polledAndCaches(watcher.request.address(), delay.plus(KeepAlive.TICK));
+            writer.announce(
+                    watcher,
+                    source.reader().unconfirmed(watcher.request.filter().namespace()));
         }
     }
 
@@ -317,7 +324,7 @@ public final class WatchHub implements Audience {
             return;
         }
         watchers.groups().forEach(group -> group.dropOldSnapshot(loop.nanos()));
-        watchers.relays().forEach(this::countRelay);
+        watchers.relays().forEach(this::serveRelay);
         // Positions advance without visible changes, too. A round puts them into the tokens.
         requestRound();
         writer.disconnectLagging(longestLag);

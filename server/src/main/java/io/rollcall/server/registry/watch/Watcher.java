@@ -5,6 +5,7 @@ import io.rollcall.client.model.internal.Standing;
 import io.rollcall.server.platform.memory.PinnedList;
 import io.rollcall.server.registry.watch.receipts.Confirmation;
 import java.util.Arrays;
+import java.util.List;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +49,8 @@ public final class Watcher {
 
     /** The standing that the node last sent to this watcher. */
     Standing knownStanding = Standing.CURRENT;
+
+    List<String> knownUnconfirmed = List.of();
 
     private long messages;
     private boolean joining = true;

@@ -83,6 +83,14 @@ final class WatcherWriter {
         }
     }
 
+    /** The same for the applications that have no living instance. */
+    void announce(Watcher relay, List<String> unconfirmed) {
+        if (!relay.knownUnconfirmed.equals(unconfirmed) && acceptsEvent(relay)) {
+            relay.knownUnconfirmed = unconfirmed;
+            relay.connection.write(WatchFormat.unconfirmed(unconfirmed));
+        }
+    }
+
     /** Asks a stream to confirm its messages, unless the stream is busy. */
     void askToConfirm(Watcher watcher) {
         if (acceptsEvent(watcher)) {

@@ -314,8 +314,6 @@ class JoinTest {
                 }
             }
             hold(held.app(), held.id());
-            // The second step is later than any backoff.
-            pass(0);
             pass(random.nextInt(30, 170));
             Map<InstanceKey, RegisteredInstance> full = ViewFixtures.byKey(read(Query.ALL));
             assertThat(full.equals(polled) || !events.isEmpty())

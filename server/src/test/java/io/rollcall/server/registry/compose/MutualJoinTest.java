@@ -38,6 +38,8 @@ class MutualJoinTest {
         /** The listed ids of each past second. */
         private final List<List<String>> lists = new ArrayList<>();
 
+        private final List<Set<String>> unconfirmed = new ArrayList<>();
+
         Side(String address) {
             own = Backends.at("ORDERS", address, address, 80);
             publisher.changed(
@@ -52,6 +54,8 @@ class MutualJoinTest {
             } else {
                 remote.remove(other.own.key());
             }
+            remote.setUnconfirmed(second >= 0 ? other.unconfirmed.get(second) : Set.of());
+            unconfirmed.add(Set.copyOf(views.unconfirmed(Namespace.PUBLIC)));
             publisher.expireChanges();
             lists.add(views.current(Namespace.PUBLIC).instances("ORDERS").stream()
                     .map(each -> each.key().id())
@@ -61,18 +65,16 @@ class MutualJoinTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 3, 10})
-    void registries_that_hold_all_their_instances_settle_on_those_of_one(int delaySeconds) {
-        for (int second = 0; second < 900; second++) {
+    void registries_that_hold_all_their_instances_list_those_of_both(int delaySeconds) {
+        for (int second = 0; second < 100; second++) {
             nanos += Duration.ofSeconds(1).toNanos();
             east.read(west, second - delaySeconds);
             west.read(east, second - delaySeconds);
         }
 
-        List<String> last = east.lists.get(899);
-        assertThat(last).hasSize(1);
         for (Side side : List.of(east, west)) {
             assertThat(side.lists).noneMatch(List::isEmpty);
-            assertThat(Set.copyOf(side.lists.subList(300, 900))).containsExactly(last);
+            assertThat(side.lists.subList(delaySeconds, 100)).containsOnly(List.of("10.0.0.1", "10.1.0.1"));
         }
     }
 }
