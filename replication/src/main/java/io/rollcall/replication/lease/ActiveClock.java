@@ -1,6 +1,8 @@
 package io.rollcall.replication.lease;
 
 import java.time.Duration;
+import java.util.NavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.LongSupplier;
 
 /**
@@ -14,9 +16,14 @@ public final class ActiveClock {
     /** Initial value, far enough in the past that 0 can mean "never". */
     private static final long START = Duration.ofDays(30).toNanos();
 
+    private static final int KEPT_PAUSES = 32;
+
     private final LongSupplier nanos;
     private final long mostPerTickNanos;
     private volatile Mark lastTick;
+
+    /** The length of the last pauses, by the running time at which they began. */
+    private final NavigableMap<Long, Long> pauses = new ConcurrentSkipListMap<>();
 
     private record Mark(long raw, long active) {}
 
@@ -32,6 +39,17 @@ public final class ActiveClock {
         return at(lastTick, nanos.getAsLong());
     }
 
+    /** Returns the nanoseconds since a running time, with the last pauses. It is for display, and negative for the future. */
+    public long realTimeSince(long active) {
+        long time = now() - active;
+        if (!pauses.isEmpty()) {
+            for (long pause : pauses.tailMap(active, false).values()) {
+                time += pause;
+            }
+        }
+        return time;
+    }
+
     private long at(Mark mark, long raw) {
         return mark.active + Math.min(Math.max(raw - mark.raw, 0), mostPerTickNanos);
     }
@@ -41,6 +59,13 @@ public final class ActiveClock {
         Mark mark = lastTick;
         long raw = nanos.getAsLong();
         lastTick = new Mark(raw, at(mark, raw));
-        return Duration.ofNanos(Math.max(raw - mark.raw - mostPerTickNanos, 0));
+        long pause = Math.max(raw - mark.raw - mostPerTickNanos, 0);
+        if (pause > 0) {
+            pauses.put(lastTick.active, pause);
+            if (pauses.size() > KEPT_PAUSES) {
+                pauses.pollFirstEntry();
+            }
+        }
+        return Duration.ofNanos(pause);
     }
 }

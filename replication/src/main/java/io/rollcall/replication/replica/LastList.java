@@ -164,7 +164,7 @@ public final class LastList {
      */
     public void noteRenewedLongLeases(Duration within) {
         for (Lease lease : state.leases().all()) {
-            if (isLong(lease) && replica.leases().sinceRenewal(lease).compareTo(within) <= 0) {
+            if (isLong(lease) && state.now() - lease.renewedAt() <= within.toNanos()) {
                 locked(() -> parts.unsaved.note(lease.key()));
             }
         }

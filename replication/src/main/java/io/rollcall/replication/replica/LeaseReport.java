@@ -28,15 +28,18 @@ public final class LeaseReport {
         return lease.isPermanent()
                 ? lease.registeredAtMillis()
                 : state.wallMillis()
-                        - Duration.ofNanos(state.now() - aliveAt(lease)).toMillis();
+                        - Duration.ofNanos(state.clock().realTimeSince(aliveAt(lease)))
+                                .toMillis();
     }
 
     /**
-     * Returns the running time since an instance was last known to be alive, zero for a persistent entry. With Eureka's
+     * Returns the time since an instance was last known to be alive, with this node's pauses; zero for a persistent entry. With Eureka's
      * doubled leases it stays zero for one lease duration, because renewals are dated ahead.
      */
     public Duration sinceRenewal(Lease lease) {
-        return lease.isPermanent() ? Duration.ZERO : Duration.ofNanos(Math.max(state.now() - aliveAt(lease), 0));
+        return lease.isPermanent()
+                ? Duration.ZERO
+                : Duration.ofNanos(Math.max(state.clock().realTimeSince(aliveAt(lease)), 0));
     }
 
     /** Whether this node itself has received a renewal or a registration within this running time. */

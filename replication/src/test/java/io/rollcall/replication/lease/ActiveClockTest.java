@@ -49,6 +49,17 @@ class ActiveClockTest {
     }
 
     @Test
+    void the_real_time_includes_only_later_pauses() {
+        raw.addAndGet(100 * SECOND);
+        clock.tick();
+        long between = clock.now();
+        raw.addAndGet(20 * SECOND);
+        clock.tick();
+        assertThat(clock.realTimeSince(start)).isEqualTo(120 * SECOND);
+        assertThat(clock.realTimeSince(between)).isEqualTo(20 * SECOND);
+    }
+
+    @Test
     void a_raw_clock_that_goes_back_stops_it_and_no_more() {
         raw.addAndGet(SECOND);
         clock.tick();

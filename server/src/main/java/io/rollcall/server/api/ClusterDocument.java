@@ -42,6 +42,7 @@ public record ClusterDocument(
         List<String> warnings,
         List<String> unsavedFiles,
         Map<String, Integer> crashDetection,
+        @Nullable Long stretchedProbeSeconds,
         Map<String, List<String>> unresolvedHosts,
         List<ConfigClient> configClients,
         List<RemoteReport> remotes,

@@ -1,6 +1,5 @@
 package io.rollcall.server.liveness;
 
-import io.rollcall.client.loop.Loop;
 import io.rollcall.replication.peer.ClusterView;
 import io.rollcall.replication.peer.PeerReply;
 import io.rollcall.replication.record.NodeId;
@@ -14,10 +13,10 @@ import io.rollcall.server.liveness.crashes.SignsOfLife;
 import io.rollcall.server.platform.Environment;
 import io.rollcall.server.platform.Pauses;
 import io.rollcall.server.platform.config.Config;
-import io.rollcall.server.platform.config.Exposure;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.files.UnsavedFiles;
 import io.rollcall.server.registry.RegistryCore;
+import io.rollcall.server.registry.holds.SkippingViews;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -31,9 +30,9 @@ public final class ClusterLiveness implements AutoCloseable {
     private final UnsavedFiles unsaved;
     private final ClusterHolds holds;
     private final CrashDetector crashes;
-    private final SignsOfLife signs;
     private final Eviction eviction;
     private final Expiry expiry;
+    private final SkippingViews skipping;
     private final OwnStanding standing;
 
     /** The homes whose instances this node probes. Confined to the thread of {@link #check}. */
@@ -57,6 +56,7 @@ public final class ClusterLiveness implements AutoCloseable {
         this.environment = environment;
         this.unsaved = unsaved;
         this.expiry = core.replica().expiry();
+        this.skipping = core.reader().skipping();
         this.standing = standing;
         ClientRequests requests = new ClientRequests(core.replica(), core.budget(), environment::nanos);
         core.replica().onInstanceEvent(requests);
@@ -64,9 +64,6 @@ public final class ClusterLiveness implements AutoCloseable {
         holds = new ClusterHolds(core, config, environment, standing::isCutOff, file);
         crashes = new CrashDetector(
                 config, environment, core.replica(), requests, core.registry().history(), core.reader()::holds, pauses);
-        Loop probes = environment.loop("signs-of-life");
-        signs = new SignsOfLife(
-                core.replica(), requests, probes, environment.connector(probes), Exposure.allowedTargets(config));
         eviction = new Eviction(core, holds, standing, peers);
     }
 
@@ -86,6 +83,7 @@ public final class ClusterLiveness implements AutoCloseable {
     /** One thread must call this once a second. */
     public void check(ClusterView view) {
         holds.wake();
+        skipping.setProbeInterval(crashes.probeInterval());
         Set<NodeId> before = gone;
         // A cut-off node cannot tell its own fault from that of the others.
         gone = expiry.silences().keySet().stream()
@@ -113,7 +111,7 @@ public final class ClusterLiveness implements AutoCloseable {
     }
 
     public SignsOfLife signs() {
-        return signs;
+        return crashes.signs();
     }
 
     public Eviction eviction() {

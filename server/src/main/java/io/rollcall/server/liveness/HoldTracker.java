@@ -133,7 +133,11 @@ final class HoldTracker {
             }
             String id = instance.key().id();
             HoldReason reason = reason(record, nanos);
-            PortFindings probed = homes.silences.containsKey(record.version().home()) ? homeless : PortFindings.NONE;
+            PortFindings probed = probed(record);
+            if (reason == HoldReason.UNREACHABLE && probed.accepting().contains(record.key())) {
+                // Its home is gone, and cannot end the hold.
+                continue;
+            }
             if (reason != null) {
                 now.held().put(id, reason);
                 if (records.trusted(record).conclusion() == Conclusion.WAITED) {
@@ -149,6 +153,10 @@ final class HoldTracker {
         }
         // Unchanged sets stay the same objects, so that comparing them is free.
         evidence.compute(application, (same, old) -> now.held().isEmpty() ? null : now.equals(old) ? old : now);
+    }
+
+    private PortFindings probed(InstanceRecord record) {
+        return homes.silences.containsKey(record.version().home()) ? homeless : PortFindings.NONE;
     }
 
     /** Whether each instance of a home renews, unless its record has a hold. */
@@ -205,7 +213,8 @@ final class HoldTracker {
     /** Writes that the wait of an instance is over, unless its hold has just ended. */
     void concludeWait(InstanceKey key, long nanos) {
         InstanceRecord record = records.live(key);
-        if (record != null && reason(record, nanos) != null) {
+        if (record != null
+                && (reason(record, nanos) != null || probed(record).held().containsKey(key))) {
             records.conclude(record, Conclusion.WAITED);
         }
     }

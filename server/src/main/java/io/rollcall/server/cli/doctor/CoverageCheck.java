@@ -13,6 +13,7 @@ record CoverageCheck(List<RunningNode> nodes) implements Check {
     public List<Finding> run() {
         return nodes.stream()
                 .flatMap(node -> Stream.of(
+                        stretched(node),
                         note(
                                 node,
                                 PortCoverage.NOT_ALLOWED,
@@ -30,6 +31,15 @@ record CoverageCheck(List<RunningNode> nodes) implements Check {
                                 "Register both, because the node resolves no name for this.")))
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    private static Optional<Finding> stretched(RunningNode node) {
+        return Optional.ofNullable(node.cluster().stretchedProbeSeconds())
+                .map(
+                        seconds -> Finding.note(
+                                "Node " + node.name() + " probes an instance only every " + seconds
+                                        + " s, because its budget is 200 probes a second. The wait before a skip grows by as much.",
+                                "A client needs no probes while it keeps a direct connection. Let the clients bypass the load balancer, or add nodes."));
     }
 
     private static Optional<Finding> note(RunningNode node, PortCoverage gap, String cause, String advice) {

@@ -46,10 +46,13 @@ final class ConnectQueue {
     private final LongSupplier clock;
     private final PortConnector connector;
     private final AllowList allowed;
-    private final Map<Priority, Map<Object, Runnable>> waiting = new EnumMap<>(Priority.class);
+    private final Map<Priority, Map<Object, Turn>> waiting = new EnumMap<>(Priority.class);
     private final Map<PortConnector.Result, Long> results = new ConcurrentHashMap<>();
     private boolean needsWitness;
     private int open;
+    private volatile long delaySeconds;
+
+    private record Turn(Runnable action, long queuedAt) {}
 
     ConnectQueue(PortConnector connector, AllowList allowed, ClientRequests requests, Replica replica) {
         this.witnesses = new Witnesses(requests, replica);
@@ -60,15 +63,15 @@ final class ConnectQueue {
 
     /** Runs {@code turn} when it may call {@link #connect} once. An owner that already waits keeps its place. */
     void add(Object owner, Priority priority, Runnable turn) {
-        Map<Object, Runnable> queue = waiting.computeIfAbsent(priority, first -> new LinkedHashMap<>());
+        Map<Object, Turn> queue = waiting.computeIfAbsent(priority, first -> new LinkedHashMap<>());
         if (!queue.containsKey(owner)) {
             remove(owner);
-            queue.put(owner, turn);
+            queue.put(owner, new Turn(turn, clock.getAsLong()));
         }
     }
 
     void remove(Object owner) {
-        for (Map<Object, Runnable> queue : waiting.values()) {
+        for (Map<Object, Turn> queue : waiting.values()) {
             queue.remove(owner);
         }
     }
@@ -78,11 +81,11 @@ final class ConnectQueue {
         int turns = 0;
         for (var each : waiting.entrySet()) {
             Priority priority = each.getKey();
-            Iterator<Runnable> queue = each.getValue().values().iterator();
+            Iterator<Turn> queue = each.getValue().values().iterator();
             for (; queue.hasNext() && turns < priority.mostPerRound && open < priority.mostOpen; turns++) {
-                Runnable turn = queue.next();
+                Turn turn = queue.next();
                 queue.remove();
-                turn.run();
+                turn.action.run();
             }
         }
         if (needsWitness) {
@@ -90,7 +93,18 @@ final class ConnectQueue {
             witnesses.ask(this);
         }
         waiting.values().removeIf(Map::isEmpty);
+        delaySeconds = Math.max(waitedNanos(Priority.DOUBT), waitedNanos(Priority.REGULAR)) / Evidence.SECOND;
         return !waiting.isEmpty();
+    }
+
+    private long waitedNanos(Priority priority) {
+        Map<Object, Turn> queue = waiting.get(priority);
+        return queue == null ? 0 : clock.getAsLong() - queue.values().iterator().next().queuedAt;
+    }
+
+    /** For how long the oldest probe has waited for the budget. Any thread may call this. */
+    long delaySeconds() {
+        return delaySeconds;
     }
 
     /** Whether a request from {@code source} came from the host of a port, and not through a proxy or NAT. */

@@ -62,6 +62,7 @@ public final class CrashDetector implements AutoCloseable {
     private final RememberedPorts remembered;
     private final HomelessPorts homeless;
     private final CoverageCount coverage;
+    private final SignsOfLife signs;
     private final long intervalNanos;
     private final NavigableSet<TrackedInstance> timers = new TreeSet<>((one, other) -> one.dueAt == other.dueAt
             ? Long.compare(one.timerNumber, other.timerNumber)
@@ -99,6 +100,7 @@ public final class CrashDetector implements AutoCloseable {
         this.coverage = new CoverageCount(replica, requests);
         this.connects =
                 new ConnectQueue(environment.connector(loop), Exposure.allowedTargets(config), requests, replica);
+        this.signs = new SignsOfLife(replica, requests, loop, connects);
         this.intervalNanos = config.get(Keys.HEALTH_PROBE_INTERVAL).toNanos();
         this.homeless = new HomelessPorts(
                 replica, connects, requests::now, intervalNanos, this::addEvent, () -> scheduleRound(0));
@@ -362,6 +364,20 @@ public final class CrashDetector implements AutoCloseable {
                 history.add(key, EventType.CHECKED, says, "");
             }
         }));
+    }
+
+    public SignsOfLife signs() {
+        return signs;
+    }
+
+    /** The time between two regular probes of an instance. It exceeds the setting if their budget does not suffice. */
+    public Duration probeInterval() {
+        return Duration.ofNanos(intervalNanos).plusSeconds(connects.delaySeconds());
+    }
+
+    /** The {@link #probeInterval}; null unless it exceeds the setting. */
+    public @Nullable Long stretchedIntervalSeconds() {
+        return connects.delaySeconds() > 0 ? probeInterval().toSeconds() : null;
     }
 
     public PortFindings findings() {

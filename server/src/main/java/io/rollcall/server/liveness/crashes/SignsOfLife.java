@@ -4,9 +4,7 @@ import io.rollcall.client.loop.Loop;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.state.LiveInstance;
-import io.rollcall.server.platform.network.AllowList;
 import io.rollcall.server.platform.network.PortConnector;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -27,8 +25,7 @@ public final class SignsOfLife {
     private final Replica replica;
     private final ClientRequests requests;
     private final Loop loop;
-    private final PortConnector connector;
-    private final AllowList allowed;
+    private final ConnectQueue connects;
 
     /** The last probe of each instance, the oldest first. The monitor guards it, the probes and {@link #open}. */
     private final Map<InstanceKey, Probe> probes = new LinkedHashMap<>();
@@ -44,13 +41,12 @@ public final class SignsOfLife {
         }
     }
 
-    public SignsOfLife(
-            Replica replica, ClientRequests requests, Loop loop, PortConnector connector, AllowList allowed) {
+    /** @param loop that of {@code connects} */
+    SignsOfLife(Replica replica, ClientRequests requests, Loop loop, ConnectQueue connects) {
         this.replica = replica;
         this.requests = requests;
         this.loop = loop;
-        this.connector = connector;
-        this.allowed = allowed;
+        this.connects = connects;
     }
 
     /** Returns whether there was a sign within this time. If not, it may start a probe, which a later call finds. */
@@ -74,27 +70,28 @@ public final class SignsOfLife {
         if (last != null && now - last.startedAt <= within.toNanos()) {
             return true;
         }
-        InstancePort port = target.target();
-        if (open < MOST_OPEN
-                && allowed.refusal(port.address(), port.port(), target.registrar())
-                        .isEmpty()) {
-            start(target.key(), port, new Probe(now));
+        if (open < MOST_OPEN) {
+            start(target, new Probe(now));
         }
         return false;
     }
 
-    private void start(InstanceKey key, InstancePort port, Probe probe) {
-        probes.remove(key);
+    private void start(PortFile.Row target, Probe probe) {
+        probes.remove(target.key());
         if (probes.size() == MOST_KEPT) {
             probes.remove(probes.keySet().iterator().next());
         }
-        probes.put(key, probe);
+        probes.put(target.key(), probe);
         open++;
-        loop.execute(() -> connector.connect(new InetSocketAddress(port.address(), port.port()), result -> {
-            synchronized (this) {
-                open--;
-                probe.isAccepted = result == PortConnector.Result.ACCEPTED;
+        loop.execute(() -> {
+            if (!connects.connect(target.target(), target.registrar(), result -> end(probe, result))) {
+                end(probe, PortConnector.Result.LOCAL_FAILURE);
             }
-        }));
+        });
+    }
+
+    private synchronized void end(Probe probe, PortConnector.Result result) {
+        open--;
+        probe.isAccepted = result == PortConnector.Result.ACCEPTED;
     }
 }

@@ -97,6 +97,7 @@ public record ClusterResource(NodeContext node) {
                 warnings(report, access),
                 node.unsavedFiles().all(),
                 node.liveness().crashes().coverage(),
+                node.liveness().crashes().stretchedIntervalSeconds(),
                 unresolvedHosts(),
                 showsCallers ? report.configClients() : List.of(),
                 report.remotes(),

@@ -22,7 +22,6 @@ import io.rollcall.server.registry.Mode;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.health.CheckState;
 import io.rollcall.server.registry.holds.Liveness;
-import io.rollcall.server.registry.holds.SkipRule;
 import io.rollcall.server.registry.read.CallerList;
 import io.rollcall.server.registry.read.RegistryReader;
 import jakarta.ws.rs.core.Response;
@@ -114,7 +113,7 @@ public final class InstanceResponses {
             return "It still gets calls, because this node is cut off from most nodes.";
         }
         return "It still gets calls. They stop once it has been held for "
-                + Words.time(SkipRule.waitBeforeSkip(reason, stored))
+                + Words.time(reader.skipping().waitBeforeSkip(reason, stored))
                 + " while at least half of the instances with its version and virtual addresses renew."
                 + node.outages()
                         .verdicts()

@@ -9,6 +9,7 @@ import io.rollcall.server.registry.view.ApplicationChange;
 import io.rollcall.server.registry.view.ApplicationView;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -35,7 +36,7 @@ final class Groups {
     private HoldEvidence evidence = HoldEvidence.NONE;
 
     /** A held instance in any status. */
-    record Held(long group, boolean isUp, HoldReason reason, long waitNanos) {}
+    record Held(long group, boolean isUp, HoldReason reason, Duration lease) {}
 
     /** By id. The next update changes this map. */
     Map<String, Held> held() {
@@ -84,13 +85,7 @@ final class Groups {
         boolean isUp = instance.status() == InstanceStatus.UP;
         HoldReason reason = evidence.held().get(id);
         if (reason != null && instance.kind().expires()) {
-            held.put(
-                    id,
-                    new Held(
-                            group,
-                            isUp,
-                            reason,
-                            SkipRule.waitBeforeSkip(reason, instance).toNanos()));
+            held.put(id, new Held(group, isUp, reason, instance.lease().duration()));
         } else if (isUp) {
             add(living, group, sign);
             if (!evidence.unconfirmed().contains(id) && !instance.isRemembered()) {

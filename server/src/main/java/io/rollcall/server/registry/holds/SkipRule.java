@@ -1,12 +1,13 @@
 package io.rollcall.server.registry.holds;
 
 import io.rollcall.replication.record.HoldReason;
-import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.registry.holds.Groups.Held;
 import io.rollcall.server.registry.view.ApplicationView;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -22,11 +23,11 @@ import org.jspecify.annotations.Nullable;
  * <p>After the wait, the skip lasts as long as the hold. It is only suspended while the whole group is held.
  * Guarded by {@link SkippingViews}.
  */
-public final class SkipRule {
+final class SkipRule {
     /** A skipped instance counts in its group for this long, or a spreading partition could leave one instance with all calls. */
     private static final long COUNTED_NANOS = Duration.ofMinutes(10).toNanos();
 
-    /** Longer than probes and keepalive need to reach each instance. */
+    /** Longer than keepalive and probes with their default interval need to reach each instance. */
     private static final Duration AFTER_PROBES = Duration.ofSeconds(5);
 
     private final Groups groups = new Groups();
@@ -41,14 +42,20 @@ public final class SkipRule {
     private Set<String> changed = new HashSet<>();
     private Set<String> unwritten = Set.of();
     private Skipping skipping = Skipping.ON;
+    private Duration probeInterval = Duration.ZERO;
 
     /** Whether the result stays the same until an input changes. */
     private boolean isSettled;
 
     /** For how long half of its group must renew before an instance without a conclusive reason is skipped. */
-    public static Duration waitBeforeSkip(HoldReason reason, LiveInstance instance) {
-        Duration halfLease = instance.lease().duration().dividedBy(2);
-        return reason == HoldReason.UNREACHABLE && halfLease.compareTo(AFTER_PROBES) > 0 ? AFTER_PROBES : halfLease;
+    static Duration waitBeforeSkip(HoldReason reason, Duration lease, Duration probeInterval) {
+        Duration halfLease = lease.dividedBy(2);
+        Duration afterProbes = Collections.max(List.of(AFTER_PROBES, probeInterval.plusSeconds(2)));
+        return reason == HoldReason.UNREACHABLE && halfLease.compareTo(afterProbes) > 0 ? afterProbes : halfLease;
+    }
+
+    private long waitNanos(Held held) {
+        return waitBeforeSkip(held.reason(), held.lease(), probeInterval).toNanos();
     }
 
     /** The result never changes, so callers may keep it. */
@@ -69,7 +76,8 @@ public final class SkipRule {
     }
 
     /** Begins and ends waits and skips. */
-    void advance(@Nullable ApplicationView now, HoldEvidence known, Skipping when, long nanos) {
+    void advance(@Nullable ApplicationView now, HoldEvidence known, Skipping when, Duration interval, long nanos) {
+        probeInterval = interval;
         if (!groups.update(now, known) && isSettled && skipping == when) {
             return;
         }
@@ -77,7 +85,7 @@ public final class SkipRule {
         for (String id : known.waited()) {
             Held held = groups.held().get(id);
             if (held != null && waited.add(id)) {
-                waitingSince.put(id, nanos - held.waitNanos());
+                waitingSince.put(id, nanos - waitNanos(held));
             }
         }
         forgetUnheld();
@@ -120,7 +128,7 @@ public final class SkipRule {
     }
 
     private boolean hasLeftGroup(String id, Held held, long nanos) {
-        return waited.contains(id) && nanos - waitingSince.getOrDefault(id, nanos) >= held.waitNanos() + COUNTED_NANOS;
+        return waited.contains(id) && nanos - waitingSince.getOrDefault(id, nanos) >= waitNanos(held) + COUNTED_NANOS;
     }
 
     private void advanceWait(String id, Held held, int heldInGroup, long nanos) {
@@ -133,7 +141,7 @@ public final class SkipRule {
                 };
         if (!mayWait || held.reason().isConclusive()) {
             waitingSince.remove(id);
-        } else if (nanos - waitingSince.computeIfAbsent(id, first -> nanos) >= held.waitNanos()
+        } else if (nanos - waitingSince.computeIfAbsent(id, first -> nanos) >= waitNanos(held)
                 || skipping == Skipping.AT_ONCE) {
             waited.add(id);
         }

@@ -2,9 +2,12 @@ package io.rollcall.server.registry.holds;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
+import io.rollcall.replication.record.HoldReason;
+import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.registry.view.RegistryView;
 import io.rollcall.server.registry.view.ViewPublisher;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -39,6 +42,7 @@ public final class SkippingViews {
 
     private final Set<InstanceKey> arrivals = ConcurrentHashMap.newKeySet();
     private volatile Holds holds = Holds.NONE;
+    private volatile Duration probeInterval = Duration.ZERO;
 
     private record Both(SkippingView own, SkippingView lent) {}
 
@@ -50,6 +54,16 @@ public final class SkippingViews {
 
     public Holds holds() {
         return holds;
+    }
+
+    /** After failed probes, a skip waits until all other instances have had their next probe. */
+    public void setProbeInterval(Duration interval) {
+        probeInterval = interval;
+    }
+
+    /** See {@link SkipRule#waitBeforeSkip}. */
+    public Duration waitBeforeSkip(HoldReason reason, LiveInstance instance) {
+        return SkipRule.waitBeforeSkip(reason, instance.lease().duration(), probeInterval);
     }
 
     /**
@@ -156,7 +170,12 @@ public final class SkippingViews {
     /** Takes the monitor for one application only, because a new rule decodes all instances. */
     private synchronized Set<String> advance(StoredName name, HoldEvidence known, Skipping when) {
         SkipRule rule = rules.computeIfAbsent(name, first -> new SkipRule());
-        rule.advance(publisher.own(name.namespace()).applications().get(name.text()), known, when, publisher.nanos());
+        rule.advance(
+                publisher.own(name.namespace()).applications().get(name.text()),
+                known,
+                when,
+                probeInterval,
+                publisher.nanos());
         return rule.unwritten();
     }
 

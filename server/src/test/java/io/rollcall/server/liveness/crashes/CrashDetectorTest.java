@@ -52,6 +52,12 @@ class CrashDetectorTest {
         return node.node.liveness().crashes().findings().held();
     }
 
+    private int skipped() {
+        return node.node.reader().holds().byApplication().values().stream()
+                .mapToInt(ids -> ids.skipped().size())
+                .sum();
+    }
+
     private Version version() {
         return Objects.requireNonNull(node.replica.holds().live(shop.key)).version();
     }
@@ -83,6 +89,23 @@ class CrashDetectorTest {
                         .mapToInt(count -> count)
                         .sum())
                 .isEqualTo(2_003);
+    }
+
+    @Test
+    void beyond_their_budget_the_probes_and_the_skip_take_longer_and_doctor_says_so() {
+        assertThat(CommandRun.at(node, "doctor").out()).doesNotContain("probes");
+        List<Program> many = startMany(1, 2_000);
+        many.forEach(each -> {
+            each.keepsConnection = false;
+            each.renew();
+        });
+        fleet.pass(20);
+        assertThat(CommandRun.at(node, "doctor").out()).containsPattern("probes an instance only every (9|10) s");
+
+        // The probes need over 10 s to show that more than half are cut off.
+        many.subList(0, 1_200).forEach(each -> each.fallSilent(Result.UNANSWERED));
+        fleet.passChecking(40, () -> assertThat(skipped()).isZero());
+        assertThat(held()).hasSize(1_200);
     }
 
     @Test
@@ -227,14 +250,14 @@ class CrashDetectorTest {
     }
 
     @Test
-    void the_lost_third_of_a_home_with_seven_thousand_instances_is_held_within_sixteen_seconds() {
+    void the_lost_third_of_a_home_with_seven_thousand_instances_is_skipped_within_twenty_seconds() {
         List<Program> lost = startMany(1, 7_000).subList(0, 2_333);
         fleet.pass(16);
 
         lost.forEach(Program::losePower);
-        fleet.pass(16);
+        fleet.pass(20);
 
-        assertThat(held()).hasSize(lost.size());
+        assertThat(skipped()).isEqualTo(lost.size());
     }
 
     @Test

@@ -144,6 +144,44 @@ class CrashesInClusterTest {
     }
 
     @Test
+    void a_skip_by_a_home_that_has_stopped_ends_3_s_after_the_repair() {
+        startSiblingElsewhere();
+        shop.losePower();
+        fleet.pass(15);
+        cluster.member("a").stop();
+        fleet.passChecking(15, () -> assertListedAs("UNKNOWN"));
+
+        cluster.nodes().forEach(node -> node.ports.set("10.0.0.9", 8_080, Result.ACCEPTED));
+        fleet.pass(3);
+        fleet.passChecking(10, () -> assertListedAs("UP"));
+    }
+
+    @Test
+    void a_skip_without_the_home_outlasts_a_restart_of_all_nodes() {
+        Program sibling = endHome(VirtualNode::stop, Result.UNANSWERED);
+        fleet.pass(20);
+        assertListedAs("UNKNOWN");
+
+        Stream.of("b", "c").map(cluster::member).forEach(VirtualNode::kill);
+        sibling.node = cluster.start().node("b");
+        sibling.renew();
+        fleet.passChecking(10, () -> assertListedAs("UNKNOWN"));
+    }
+
+    @Test
+    void why_counts_a_pause_of_the_home_in_the_time_since_a_renewal() {
+        shop.renew();
+        shop.renews = false;
+        fleet.pass(2);
+        cluster.member("a").pause();
+        fleet.pass(20);
+        cluster.member("a").wake();
+        fleet.pass(3);
+        assertThat(CommandRun.at(cluster.node("a"), "why", "SHOP", "10.0.0.9").out())
+                .contains("renewed 25 s ago");
+    }
+
+    @Test
     void the_instances_of_a_paused_home_get_no_probe() {
         endHome(VirtualNode::pause, Result.UNANSWERED);
         fleet.pass(25);
