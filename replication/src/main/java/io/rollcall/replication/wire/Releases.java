@@ -1,6 +1,6 @@
 package io.rollcall.replication.wire;
 
-/** The numbers of Rollcall's releases. {@code docs/upgrade.md} maps them to commits. */
+/** The numbers of Rollcall's releases. {@code CHANGELOG.md} maps them to commits. */
 public final class Releases {
     /** The minor number of the version. */
     public static final int CURRENT = 9;

@@ -31,7 +31,7 @@ public record RemotesFeature(ServerReader.Factory nacos) implements Feature {
                     "15m",
                     "30s",
                     "168h",
-                    "How long the node keeps its copy of a remote that it cannot read. `auto` means 24h for Kubernetes, and 15m for others.")
+                    "How long the node keeps its cache of a remote that it cannot read. `auto` means 24h for Kubernetes, and 15m for others.")
             .orAuto()
             .shared(keep -> keep.map(Duration::toString).orElse("auto"));
     static final Key<Duration> POLL = Key.duration(

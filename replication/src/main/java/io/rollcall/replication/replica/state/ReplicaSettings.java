@@ -11,18 +11,18 @@ public record ReplicaSettings(
                         value = "24h",
                         min = "1s",
                         max = "24h",
-                        meaning = "Longest lease that an instance can get.")
+                        meaning = "Maximum duration of a lease.")
                 Duration longestLease,
         @Setting(
                         key = "lease.eureka-double",
                         value = "false",
-                        meaning = "Whether a renewed lease lasts twice its duration, as at a Eureka server.")
+                        meaning = "Whether a heartbeat extends a lease by twice its duration, as a Eureka server does.")
                 boolean eurekaDoubleLease,
         @Setting(
                         key = "self-preservation.enabled",
                         value = "true",
                         meaning =
-                                "Whether the node holds instances when many leases end at once. See docs/dead-hosts.md#self-preservation.")
+                                "Whether the node holds instances when many leases expire at once. See docs/dead-hosts.md#self-preservation.")
                 boolean selfPreservation,
         @Setting(
                         key = "self-preservation.silent-home",
@@ -30,7 +30,7 @@ public record ReplicaSettings(
                         min = "1s",
                         max = "1h",
                         meaning =
-                                "Longest time for which the instances of a silent or stopped node stay listed without a renewal.")
+                                "Maximum time for which the instances of a silent or stopped node stay listed without a heartbeat.")
                 Duration silentHome,
         @Setting(
                         key = "self-preservation.longest-hold",
@@ -38,7 +38,7 @@ public record ReplicaSettings(
                         min = "0s",
                         max = "720h",
                         meaning =
-                                "Longest time for which an instance is held while another instance of its application is UP and renews. 0s means no limit.")
+                                "Maximum time for which an instance is held while its application has a healthy instance. 0s means no limit.")
                 Duration longestHold,
         @Setting(
                         key = "clock.max-skew",

@@ -59,26 +59,26 @@ public final class Keys {
                     false,
                     "Lets the node listen beyond loopback without `access.file` or `tls.*`, and Raft without `raft.tls-*`. Configured protection still applies."));
     public static final Key<Optional<Path>> ACCESS_FILE =
-            add(file("access.file", "File with the logins, which clients then need. See docs/security.md.")
+            add(file("access.file", "File with the accounts. Clients then need credentials. See docs/security.md.")
                     .shared(Key::presence));
     public static final Key<String> ACCESS_ANONYMOUS = add(Key.word(
                     "access.anonymous",
                     "none",
                     "none or all",
-                    "With `all`, clients without a valid login may do everything. Use it only while you introduce logins.",
+                    "With `all`, clients without valid credentials may do everything. Use it only while you introduce accounts.",
                     "none",
                     "all")
             .shared());
     public static final Key<Boolean> ACCESS_STRICT_VIPS = add(Key.flag(
                     "access.strict-vips",
                     true,
-                    "Whether a login with the role `register` may use only virtual addresses that match its patterns.")
+                    "Whether an account with the role `register` may use only virtual addresses that match its patterns.")
             .shared());
     public static final Key<List<Issuer>> ISSUERS = add(Key.parts(
                     "issuers",
                     "",
                     IssuerSyntax.FORM,
-                    "Providers whose tokens the conditions of the access file can match. See docs/identity.md.",
+                    "Providers whose tokens the node accepts. See docs/identity.md.",
                     Key.Kind.ENTRIES,
                     IssuerSyntax::parse)
             .shared(Key.eachOf(Issuer::sharedForm)));
@@ -92,16 +92,15 @@ public final class Keys {
     public static final Key<Boolean> TLS_REQUIRED = add(Key.flag(
                     "tls.required",
                     true,
-                    "Whether a node with TLS answers plain HTTP with 403, except for probes such as `/health/ready`.")
+                    "Whether a node with TLS rejects plain HTTP with 403, except at health endpoints.")
             .shared());
     public static final Key<Optional<Path>> TLS_TRUSTED_FILE = add(
             file(
                     "tls.trusted-file",
                     "CA certificate (PEM) for the peers, in place of Java's trust store. Turns https on for `dns:` and `srv:` peers."));
-    public static final Key<Optional<Path>> TLS_CLIENT_TRUSTED_FILE = add(file(
-                    "tls.client-trusted-file",
-                    "CA certificates (PEM) whose client certificates the conditions of the access file can match.")
-            .shared(Key::presence));
+    public static final Key<Optional<Path>> TLS_CLIENT_TRUSTED_FILE =
+            add(file("tls.client-trusted-file", "CA certificates (PEM) for verifying client certificates.")
+                    .shared(Key::presence));
     public static final Key<String> TLS_PROVIDER = add(Key.word(
                     "tls.provider",
                     "auto",
@@ -115,7 +114,7 @@ public final class Keys {
                     "browser.origins",
                     "",
                     "http://host, https://host or either with a port, separated by commas",
-                    "Further origins whose web pages may use the registry, such as the address of a proxy.",
+                    "Additional origins whose web pages may use the registry, such as the address of a proxy.",
                     Key.Kind.COMMAS,
                     Keys::origins)
             .shared());
@@ -123,7 +122,7 @@ public final class Keys {
             "name",
             "rollcall",
             "1 to 64 letters, digits, dots, dashes and underscores",
-            "Name of this node, the same at each start.",
+            "Name of this node, which must not change across restarts.",
             text -> text.matches("[A-Za-z0-9._-]{1,64}")));
     public static final Key<List<PeerSource>> PEERS = add(peers(
             "peers",
@@ -141,7 +140,7 @@ public final class Keys {
     public static final Key<Optional<Path>> EUREKA_PEERS_CREDENTIALS = add(
             file(
                     "eureka-peers-credentials-file",
-                    "File with the line `NAME:PASSWORD`. The node sends this login to Eureka servers. Without `access.file`, it also accepts it from them."));
+                    "File with the line `NAME:PASSWORD`. The node sends these credentials to Eureka servers. Without `access.file`, it also accepts them from those servers."));
     public static final Key<Optional<Path>> EUREKA_PEERS_CERTIFICATES = add(file(
             "eureka-peers-certificates-file",
             "Certificates (PEM) to trust for Eureka servers, in place of Java's trust store."));
@@ -159,7 +158,7 @@ public final class Keys {
             "data-dir",
             "rollcall-data",
             "the path of a directory",
-            "Directory for persistent entries, the last list and the keys of issuers.",
+            "Directory for persistent entries, the saved registry and the keys of issuers.",
             text -> {
                 if (text.isBlank()) {
                     throw new IllegalArgumentException("blank");
@@ -179,7 +178,7 @@ public final class Keys {
                     "fallback",
                     "",
                     "rules such as `public=west north` or `dev-*=dev`, separated by semicolons",
-                    "The fallbacks from which a namespace borrows the applications that it lacks. With `+NAME`, it lists the instances of that source beside its own. See docs/regions.md.",
+                    "The sources to which a namespace falls back for applications without a healthy instance. With `+NAME`, it always lists that source's instances beside its own. See docs/regions.md.",
                     Key.Kind.ENTRIES,
                     Fallbacks::parse)
             .shared());
@@ -187,7 +186,7 @@ public final class Keys {
                     "fallback-except",
                     "",
                     "APP or NAMESPACE/APP, with `*` for any part of a name, separated by commas",
-                    "Applications that no namespace borrows, such as databases. It also applies to Eureka's `regions=`.",
+                    "Applications that never fall back, such as databases. It also applies to Eureka's `regions=`.",
                     Key.Kind.COMMAS,
                     ApplicationPatterns::parseStrictly)
             .shared());
@@ -216,7 +215,7 @@ public final class Keys {
                     "addresses.allow",
                     "",
                     "rules such as `prod=10.0.0.0/16` or `test-*=10.8.0.0/16, loopback`, separated by semicolons",
-                    "The networks in which a namespace's ephemeral instances must be. See docs/addresses.md.",
+                    "The networks in which a namespace's ephemeral instances may register. See docs/addresses.md.",
                     Key.Kind.ENTRIES,
                     AddressRules::parse)
             .shared());
@@ -253,7 +252,7 @@ public final class Keys {
             "300ms",
             "50ms",
             "30s",
-            "A member starts an election when it has heard no leader for one to two times this duration."));
+            "A member starts an election when it has not heard from a leader for one to two times this duration."));
     public static final Key<Integer> RAFT_LEAST_DISK = add(Key.number(
             "raft.least-disk-mib",
             256,
@@ -261,31 +260,26 @@ public final class Keys {
             1_048_576,
             "Persistent writes get 507 while the disk of `data-dir` has less free space than this."));
     public static final Key<Integer> RAFT_SNAPSHOT_ENTRIES = add(Key.number(
-            "raft.snapshot-entries",
-            20_000,
-            100,
-            10_000_000,
-            "Number of log entries after which a member takes a snapshot, at the latest."));
-    public static final Key<Duration> WARM_UP = add(
-            Key.duration(
-                    "start.warm-up",
-                    "0s",
-                    "0s",
-                    "30s",
-                    "Time for which a starting node warms up its code before it is ready. Its first requests are then faster."));
+            "raft.snapshot-entries", 20_000, 100, 10_000_000, "Maximum number of log entries between two snapshots."));
+    public static final Key<Duration> WARM_UP = add(Key.duration(
+            "start.warm-up",
+            "0s",
+            "0s",
+            "30s",
+            "How long a starting node warms up its code before it is ready. Its first requests are then faster."));
 
     public static final Key<Duration> RESTART_GRACE = add(Key.duration(
             "proxies.restart-grace",
             "90s",
             "0s",
             "1h",
-            "Shortest time for which a restarted node serves its last list. See docs/restarts.md."));
+            "Minimum time for which a restarted node serves its saved registry. See docs/restarts.md."));
 
     public static final Key<Boolean> REMEMBER = add(new Key<>(
             "remember",
             "true",
             "true, false, or auto for true",
-            "Whether the node saves its last list for a restart.",
+            "Whether the node saves the registry for a restart.",
             Key.autoFlag("remember", "").reading().andThen(given -> given.orElse(true)),
             Key.Kind.SCALAR));
 
@@ -298,7 +292,7 @@ public final class Keys {
     public static final Key<Boolean> SKIP_HELD = add(Key.flag(
                     "self-preservation.skip-held",
                     true,
-                    "Whether the node may stop offering a held instance to callers. See docs/dead-hosts.md.")
+                    "Whether the node may take held instances out of service. See docs/dead-hosts.md.")
             .shared());
     public static final Key<Duration> MAINTENANCE_DELAY = add(Key.duration(
                     "maintenance.delay",
@@ -309,7 +303,7 @@ public final class Keys {
             .shared());
 
     public static final Key<Boolean> DELTA_ENABLED =
-            add(Key.flag("delta.enabled", true, "Whether the node serves `apps/delta`. If not, that route answers 403.")
+            add(Key.flag("delta.enabled", true, "Whether the node serves `apps/delta`. If not, that route returns 403.")
                     .shared());
     public static final Key<Duration> DELTA_RETENTION =
             add(Key.duration("delta.retention", "3m", "1s", "1h", "How long a change stays in the deltas.")
@@ -319,53 +313,61 @@ public final class Keys {
                     1_000_000,
                     1,
                     10_000_000,
-                    "Most instances, including persistent entries. Further registrations get 503. The heap budget (docs/production.md) may allow fewer.")
+                    "Maximum number of instances, including persistent entries. Further registrations get 503. The heap budget (docs/production.md) may allow fewer.")
             .shared());
     public static final Key<Integer> LIMIT_NAMESPACE_INSTANCES = add(Key.number(
                     "limits.instances-per-namespace",
                     0,
                     0,
                     10_000_000,
-                    "Most instances in each namespace except `public`. Further registrations get 503. 0 means no limit.")
+                    "Maximum number of instances in each namespace except `public`. Further registrations get 503. 0 means no limit.")
             .shared());
     public static final Key<Integer> LIMIT_DOCUMENT = add(Key.number(
                     "limits.document-kib",
                     1_024,
                     1,
                     65_536,
-                    "Largest uncompressed request body, and largest instance. A larger body gets 413.")
+                    "Maximum size of an uncompressed request body, and of an instance. A larger body gets 413.")
             .shared());
     public static final Key<Integer> LIMIT_BATCH = add(Key.number(
             "limits.batch-kib",
             8_192,
             1,
             65_536,
-            "Largest body of a Eureka server's batch, of `/api/v1/renewals` and of a restore."));
+            "Maximum size of a Eureka server's batch, of `/api/v1/renewals` and of a restore."));
     public static final Key<Duration> LIMIT_BODY_TIME = add(Key.duration(
             "limits.body-time",
             "10s",
             "100ms",
             "5m",
-            "How long the head of a request may take to arrive. The body gets the same time."));
+            "Timeout for receiving a request's headers, and again for its body."));
     public static final Key<Integer> LIMIT_CONNECTIONS = add(
             Key.number(
                     "limits.connections",
                     100_000,
                     10,
                     10_000_000,
-                    "Most open connections. The node closes further connections at once. It closes an idle connection after 75 s, or after 10 s without a first request."));
+                    "Maximum number of open connections. The node closes an idle connection after 75 s, or after 10 s without a first request."));
     public static final Key<Integer> LIMIT_CONNECTIONS_PER_ADDRESS = add(Key.number(
-            "limits.connections-per-address", 50_000, 1, 10_000_000, "Most open connections from one IP address."));
+            "limits.connections-per-address",
+            50_000,
+            1,
+            10_000_000,
+            "Maximum number of open connections from one IP address."));
     public static final Key<Integer> LIMIT_QUEUE = add(Key.number(
             "limits.queue",
             1_000,
             1,
             100_000,
-            "Most requests of one kind that wait for a worker. Further requests get 503."));
+            "Maximum number of queued requests of one kind. Further requests get 503."));
     public static final Key<Integer> LIMIT_WATCHERS = add(Key.number(
-            "limits.watchers", 20_000, 0, 1_000_000, "Most watchers of this node. Further watchers get 503."));
-    public static final Key<Integer> LIMIT_WATCHERS_PER_ADDRESS =
-            add(Key.number("limits.watchers-per-address", 10_000, 1, 1_000_000, "Most watchers from one IP address."));
+            "limits.watchers",
+            20_000,
+            0,
+            1_000_000,
+            "Maximum number of watchers on this node. Further watchers get 503."));
+    public static final Key<Integer> LIMIT_WATCHERS_PER_ADDRESS = add(Key.number(
+            "limits.watchers-per-address", 10_000, 1, 1_000_000, "Maximum number of watchers from one IP address."));
     public static final Key<Duration> LIMIT_WATCHER_LAG = add(Key.duration(
             "limits.watcher-lag",
             "30s",
@@ -377,26 +379,26 @@ public final class Keys {
             0,
             0,
             1_000,
-            "Number of threads for reads. Registrations get as many. 0 means twice the CPUs, and at least 4."));
+            "Number of threads for reads, and also for registrations. 0 means twice the CPUs, and at least 4."));
     public static final Key<Integer> CACHE = add(Key.number(
             "cache-mib",
             0,
             0,
             1_048_576,
-            "Most memory for cached answers, within the heap budget. 0 means a quarter of the heap."));
+            "Maximum memory for cached responses, within the heap budget. 0 means a quarter of the heap."));
     public static final Key<Boolean> HEALTH_ENABLED =
             add(Key.flag("health.enabled", true, "Whether the nodes check persistent entries over the network.")
                     .shared());
     public static final Key<Optional<Boolean>> HEALTH_EPHEMERAL = add(Key.autoFlag(
                     "health.ephemeral",
-                    "Whether a node connects to ephemeral instances to detect crashes; auto follows health.enabled. See docs/dead-hosts.md.")
+                    "Whether the nodes probe ephemeral instances to detect crashes. `auto` follows `health.enabled`. See docs/dead-hosts.md.")
             .shared());
     public static final Key<Duration> HEALTH_PROBE_INTERVAL = add(Key.duration(
             "health.probe-interval",
             "3s",
             "1s",
             "10m",
-            "How often a node connects to an ephemeral instance whose client keeps no direct connection."));
+            "How often a node probes an ephemeral instance whose client keeps no direct connection."));
     public static final Key<CheckRules> HEALTH_CHECKS = add(Key.parts(
                     "health.checks",
                     "",
@@ -410,13 +412,13 @@ public final class Keys {
                     "health.allow",
                     "auto",
                     "auto, or " + AllowList.FORMS,
-                    "The addresses that health checks and crash detection may connect to. See docs/persistent-entries.md#permitted-targets.",
+                    "The addresses that health checks and probes may connect to. See docs/persistent-entries.md#permitted-targets.",
                     Key.Kind.COMMAS,
                     text -> text.equalsIgnoreCase("auto") ? Optional.empty() : Optional.of(AllowList.parse(text)))
             .shared(list -> list.map(AllowList::sorted).orElse("auto")));
 
     public static final Key<Integer> HEALTH_PARALLEL =
-            add(Key.number("health.parallel", 64, 1, 1_000, "Most health checks that run at once."));
+            add(Key.number("health.parallel", 64, 1, 1_000, "Maximum number of concurrent health checks."));
     public static final Key<Duration> SHUTDOWN_GRACE = add(Key.duration(
             "shutdown.grace",
             "10s",
@@ -437,7 +439,7 @@ public final class Keys {
             "log.format",
             "text",
             "text or json",
-            "Format of the log. `json` writes one object a line.",
+            "Format of the log. `json` writes one object per line.",
             "text",
             "json"));
     public static final Key<Boolean> LOG_REQUESTS = add(

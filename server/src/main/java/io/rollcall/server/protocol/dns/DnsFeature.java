@@ -41,7 +41,7 @@ public record DnsFeature() implements Feature {
                     "dns.allow",
                     "loopback",
                     Networks.FORMS,
-                    "The networks whose clients may query DNS. DNS never asks for a login.",
+                    "The networks whose clients may query DNS. DNS has no authentication.",
                     Key.Kind.COMMAS,
                     Networks::parse)
             .shared();
@@ -59,19 +59,19 @@ public record DnsFeature() implements Feature {
                     "dns.domain",
                     "rollcall",
                     "a domain name of at most 100 characters",
-                    "The domain of all names that DNS answers.",
+                    "The domain of all names that DNS serves.",
                     DnsFeature::domain,
                     Key.Kind.TEXT)
             .shared();
 
     static final Key<Duration> TTL = Key.duration(
-                    "dns.ttl", "1s", "0s", "1h", "How long resolvers may cache an answer, in whole seconds.")
+                    "dns.ttl", "1s", "0s", "1h", "How long resolvers may cache a response, in whole seconds.")
             .shared();
 
     static final Key<Boolean> RESOLVE_HOSTS = Key.flag(
                     "dns.resolve-hosts",
                     true,
-                    "Whether the node resolves the host name of an instance without an IP address. If not, DNS answers with a CNAME.")
+                    "Whether the node resolves the host name of an instance without an IP address. If not, DNS returns a CNAME.")
             .shared();
 
     static final Key<Integer> CONNECTIONS = Key.number(
@@ -79,7 +79,7 @@ public record DnsFeature() implements Feature {
             1_000,
             1,
             100_000,
-            "Most TCP connections of DNS clients. A further connection replaces the longest idle connection.");
+            "Maximum number of TCP connections from DNS clients. A further connection replaces the longest idle connection.");
 
     private static Set<String> namespaces(String text) {
         return text.isBlank()

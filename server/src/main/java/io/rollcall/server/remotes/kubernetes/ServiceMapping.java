@@ -25,8 +25,17 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Maps the Services and EndpointSlices of one reading to instances, by the rules in docs/kubernetes-services.md. Equal
- * lists give equal instances, so an unchanged reading causes no event.
+ * Maps the Services and EndpointSlices of one reading to instances. Equal lists give equal instances, so an unchanged
+ * reading causes no event. docs/kubernetes-services.md has the main rules, and these are the others:
+ *
+ * <ul>
+ *   <li>An endpoint without a pod has the id {@code address:port}. Two pods with one name get {@code POD.NAMESPACE}.
+ *   <li>The address is in the Service's first IP family. The home, status and health URLs are Spring's defaults.
+ *   <li>A port named {@code https} or {@code https-*} is secure, unless its {@code appProtocol} is {@code http}.
+ *   <li>{@code publishNotReadyAddresses} does not change a status.
+ *   <li>A remote with several namespaces adds the metadata {@code rollcall.kubernetes-namespace}. Of the registry's own
+ *       metadata, a Service may set only {@code nacos.cluster} and {@code rollcall.optional}.
+ * </ul>
  */
 final class ServiceMapping {
     /** Each pod repeats the metadata of its Service, so one large annotation could displace all other Services. */

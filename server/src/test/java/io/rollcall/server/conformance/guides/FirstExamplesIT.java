@@ -37,6 +37,7 @@ class FirstExamplesIT {
     private static final Map<String, String> OTHER_PAGES = Map.ofEntries(
             entry("README.md", "no example"),
             entry("backup.md", "BackupGuideTest"),
+            entry("cluster.md", "ClusterGuideIT"),
             entry("concepts.md", "no example"),
             entry("eureka-clients.md", "SpringSettingsIT"),
             entry("guarantees.md", "no example"),
@@ -51,7 +52,7 @@ class FirstExamplesIT {
             entry("monitoring.md", "ReleaseArchiveIT"),
             entry("nacos-configuration.md", "a Nacos server"),
             entry("nacos-python-go.md", "the Nacos clients for Python and Go"),
-            entry("production.md", "three machines"),
+            entry("production.md", "no example"),
             entry("proxy.md", "the tests that use Nginx"),
             entry("runbook.md", "RunbookTest"),
             entry("security.md", "SecurityGuideIT"),

@@ -7,6 +7,7 @@ import io.rollcall.client.RegistryClient;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.Port;
 import io.rollcall.server.process.RollcallJar;
+import io.rollcall.server.process.SecuredSetup;
 import io.rollcall.server.process.Shell;
 import io.rollcall.server.process.traffic.SecuredNode;
 import io.rollcall.testkit.Eventually;
@@ -27,9 +28,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Adds nodes to a secured node or cluster with the commands of docs/cluster.md and those that {@code init} prints. */
+/** Sets up a secured cluster and adds nodes, with the commands of docs/cluster.md and those that {@code init} prints. */
 @Tag("system")
-class AddedNodesIT {
+class ClusterGuideIT {
     private static final Guide GUIDE = new Guide("docs/cluster.md");
 
     private static final List<String> FIRST = List.of("a", "b", "c");
@@ -39,7 +40,7 @@ class AddedNodesIT {
     @AutoClose
     private final Shell shell;
 
-    private final int port = Ports.free();
+    private final int port = Ports.freePair(1_000);
     /** The port makes the addresses differ from those of tests that run at the same time. */
     private final String network = "127." + port / 256 + "." + port % 256 + ".";
 
@@ -47,7 +48,7 @@ class AddedNodesIT {
     /** The lines with which the operator's shell begins. */
     private String variables = "";
 
-    AddedNodesIT(@TempDir Path folder) {
+    ClusterGuideIT(@TempDir Path folder) {
         this.folder = folder;
         shell = new Shell(folder, "-Drollcall.launcher=rollcall");
         // Several nodes on a busy machine miss heartbeats.
@@ -78,13 +79,21 @@ class AddedNodesIT {
     }
 
     private void start(String name) {
-        String command = block("start").replace("secured/d", "secured/" + name);
+        startIn("secured/" + name, name);
+    }
+
+    private void startIn(String directory, String name) {
+        String command = block("start").replace("cd node", "cd " + directory);
         running.put(name, shell.start(variables + "\n" + command.replace("&& rollcall", "&& exec rollcall")));
+    }
+
+    private String host(String name) {
+        return network + (5 + name.charAt(0) - 'a');
     }
 
     private SecuredNode node(String name) throws IOException {
         return new SecuredNode(
-                "https://" + network + (5 + name.charAt(0) - 'a') + ":" + port,
+                "https://" + host(name) + ":" + port,
                 SecuredNode.trusting(folder.resolve("secured/clients")),
                 Files.readString(folder.resolve("secured/ops.credentials")).strip());
     }
@@ -100,9 +109,34 @@ class AddedNodesIT {
     }
 
     @Test
+    void the_first_procedure_sets_up_three_secured_nodes() throws IOException {
+        String printed = run(block("generate"));
+        // A directory stands for each machine.
+        FIRST.forEach(name -> run("mkdir " + host(name)));
+        run(block("copy").replace("scp ", "cp ").replace(":node", "/node"));
+        FIRST.forEach(name -> startIn(host(name) + "/node", name));
+        List<String> passwords = SecuredSetup.secrets(printed);
+        run(block("variables").replace("PASSWORD", passwords.get(0)));
+        variables = lines(block("variables"), "export .*");
+
+        for (String name : FIRST) {
+            awaitReady(name);
+        }
+        ShownOutput shown = new ShownOutput(GUIDE.output("verify"));
+        // The desk has no settings of a node.
+        Eventually.asserted(() -> shown.assertIsIn(run("unset ROLLCALL_RAFT_ELECTION_TIMEOUT; " + block("verify"))));
+
+        String clients = "clients:" + passwords.get(1);
+        SecuredNode first = new SecuredNode(node("a").origin(), node("a").client(), clients);
+        first.post("/eureka/apps/SHOP", InstanceBody.up("SHOP", "s-1")).expect(204);
+        node("c").awaitStatus(200, "/eureka/apps/SHOP/s-1");
+        new SecuredNode(first.origin(), first.client(), "").get("/eureka/apps").expect(401);
+    }
+
+    @Test
     @LongRun
     void the_fourth_node_gets_all_instances_and_entries_and_takes_writes() throws IOException {
-        String first = run(placed("rollcall init a=10.0.0.5 b=10.0.0.6 c=10.0.0.7"));
+        String first = run(block("generate"));
         run(lines(first, " +\\(umask .*"));
         variables = lines(first, " +export .*");
         FIRST.forEach(this::start);
@@ -141,14 +175,14 @@ class AddedNodesIT {
                 .doesNotContain("ROLLCALL_AT");
     }
 
-    /** Runs the README's command with the last release, starts its node, and returns the login for clients. */
+    /** Runs the security page's command with the last release, starts its node, and returns the login for clients. */
     private String startReleasedNode() throws IOException {
         String released = "'" + String.join("' '", TestProcess.JAVA) + "' -jar '"
                 + RollcallJar.LAST.file().toAbsolutePath() + "'";
-        String printed = run(placed(new Guide("README.md").text("init")).replace("rollcall", released));
+        String printed = run(placed(SecurityGuideIT.GUIDE.text("init")).replace("rollcall", released));
         run(lines(printed, " +\\(umask .*"));
         variables = lines(printed, " +export .*");
-        // The README's node is not on loopback, so it saves its last list.
+        // The page's node is not on loopback, so it saves its last list.
         shell.environment.put("ROLLCALL_REMEMBER", "true");
         running.put("a", shell.start("cd secured/a && exec " + released + " --config rollcall.yaml"));
         awaitReady("a");
