@@ -116,7 +116,8 @@ public final class NodeProcess {
             return "WARNING (--insecure): " + String.join("; ", gaps) + ".";
         }
         if (config.get(Keys.ACCESS_FILE).isPresent()) {
-            return "Every client needs a login."
+            boolean isOpen = config.get(Keys.ACCESS_ANONYMOUS).equals("all");
+            return (isOpen ? "Clients need no credentials (access.anonymous)." : "Every client needs credentials.")
                     + (config.isLoopback() ? " Only this machine can reach the node." : "");
         }
         String node =

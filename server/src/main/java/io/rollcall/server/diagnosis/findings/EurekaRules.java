@@ -15,14 +15,16 @@ import java.util.stream.Stream;
 
 /** Judges both directions of a node's replication with Eureka servers. */
 final class EurekaRules {
-    private static final Set<String> HEALTHY_LINKS = Set.of("NEW", "UP", "SELF");
+    private static final Set<String> HEALTHY_LINKS = Set.of("UP", "SELF");
 
     private EurekaRules() {}
 
     static List<Finding> of(String node, ClusterDocument.Eureka eureka) {
         List<Finding> found = new ArrayList<>();
         for (ClusterDocument.EurekaPeer server : eureka.peers()) {
-            if (!HEALTHY_LINKS.contains(server.link())) {
+            // A link stays new until a batch was sent, also if the server's list cannot be read.
+            boolean isUntried = server.link().equals("NEW") && server.detail() == null;
+            if (!isUntried && !HEALTHY_LINKS.contains(server.link())) {
                 found.add(Finding.problem(
                         ended("Eureka server " + server.address() + ": "
                                 + Objects.toString(server.detail(), Words.words(server.link()))),
