@@ -925,7 +925,7 @@
         <module>server/reference/current</module>
       </modules>
     </profile>
-    <!-- The libraries of HoxtonIT, which only the long tests download. -->
+    <!-- The libraries of HoxtonIT and ProcessNamesIT, which only the long tests download. -->
     <profile>
       <id>hoxton</id>
       <activation>
@@ -934,7 +934,9 @@
         </property>
       </activation>
       <modules>
+        <module>server/reference/edgware</module>
         <module>server/reference/hoxton</module>
+        <module>server/reference/current</module>
       </modules>
     </profile>
   </profiles>

@@ -727,7 +727,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- The libraries of HoxtonIT: only their place in the build order, nothing for the class path. -->
+    <!-- The libraries of HoxtonIT and ProcessNamesIT: only their place in the build order, nothing for the class path. -->
     <profile>
       <id>hoxton</id>
       <activation>
@@ -738,7 +738,33 @@
       <dependencies>
         <dependency>
           <groupId>io.rollcall</groupId>
+          <artifactId>rollcall-reference-edgware</artifactId>
+          <version>1</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.rollcall</groupId>
           <artifactId>rollcall-reference-hoxton</artifactId>
+          <version>1</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.rollcall</groupId>
+          <artifactId>rollcall-reference-current</artifactId>
           <version>1</version>
           <type>pom</type>
           <scope>test</scope>

@@ -75,12 +75,12 @@ public record MaintenanceRuleDocument(
     public String offCommand() {
         return "rollcall maintenance off " + arguments()
                 + (namespace.equals(Namespace.PUBLIC.name()) ? " --namespace " + namespace : "")
-                + (hasLogin ? " --take-over" : "");
+                + (hasLogin || !reason.isEmpty() ? " --take-over" : "");
     }
 
-    /** Returns the reason in brackets if {@link #offCommand} would end the rule without asking for it, or else nothing. */
+    /** Returns the reason in brackets for a message with {@link #offCommand}, which does not show it; or else nothing. */
     public String reasonNote() {
-        return hasLogin && !reason.isEmpty() ? " (reason '" + Excerpt.of(reason, 120) + "')" : "";
+        return reason.isEmpty() ? "" : " (reason '" + Excerpt.of(reason, 120) + "')";
     }
 
     /** Returns a text such as "maintenance of ORDERS --host web-1, set TIME by ann (kernel)". */

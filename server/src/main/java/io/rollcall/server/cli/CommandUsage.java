@@ -38,7 +38,7 @@ final class CommandUsage {
             rollcall maintenance on orders --host web-1
             rollcall maintenance off orders --host web-1
             rollcall maintenance on --host web-3 --all-namespaces --reason reboot
-            rollcall maintenance off --host web-3 --all-namespaces
+            rollcall maintenance off --host web-3 --all-namespaces --reason reboot
             rollcall maintenance on orders --where color=green --expect 3
             rollcall maintenance off orders --where color=green
             rollcall maintenance ls

@@ -6,6 +6,7 @@ import io.rollcall.replication.record.NodeId;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.files.DataFolder;
+import io.rollcall.server.platform.files.UnsavedFiles;
 import io.rollcall.server.registry.watch.Pollers;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,16 +20,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Tells the peers and the node's next run whether this node has polling clients. A drain must assume such clients for a
  * node that has just died or started, unless that node is known to have had none. Thread-safe.
  */
 public final class PollerExchange {
-    private static final Logger log = LoggerFactory.getLogger(PollerExchange.class);
-
     /** The parameters are a {@link State}, a space, and the sender's name. The answer is what the peer knew before. */
     private static final PeerQuestion<String, State> QUESTION =
             new PeerQuestion<>("pollers", TextCodec.ofLine(text -> text, Optional::of), TextCodec.ofNames(State.class));
@@ -53,6 +50,8 @@ public final class PollerExchange {
     /** Null on a node that remembers nothing. */
     private final @Nullable Path file;
 
+    private final UnsavedFiles.Saver saver;
+
     /** When each peer last reported no pollers. That time stays current while the peer is in contact or dead. */
     private final Map<String, Long> noneAtNanos = new ConcurrentHashMap<>();
 
@@ -66,12 +65,16 @@ public final class PollerExchange {
     private boolean isClosed;
 
     /** @param loop may wait for the disk */
-    public PollerExchange(Config config, Pollers pollers, Supplier<Peers> peers, Loop loop) {
+    public PollerExchange(Config config, Pollers pollers, Supplier<Peers> peers, Loop loop, UnsavedFiles unsaved) {
         this.name = config.get(Keys.NAME);
         this.pollers = pollers;
         this.peers = peers;
         this.loop = loop;
         this.file = config.get(Keys.REMEMBER) ? config.nodeFile("pollers") : null;
+        this.saver = unsaved.track(
+                UnsavedFiles.Severity.NOTE,
+                "write " + file,
+                "a drain after a restart may misjudge whether callers poll; repair data-dir");
     }
 
     public void answerPeers() {
@@ -164,15 +167,10 @@ public final class PollerExchange {
     }
 
     private synchronized boolean save(State state) {
-        try {
-            if (file != null && !isClosed) {
-                DataFolder.write(file, state + "\n");
-            }
-            return true;
-        } catch (IOException failed) {
-            // The last list is in the same folder, and its failures are reported.
-            log.debug("cannot write {}", file, failed);
-            return false;
+        Path path = file;
+        if (path != null && !isClosed) {
+            saver.save(() -> DataFolder.write(path, state + "\n"));
         }
+        return !saver.hasFailed();
     }
 }

@@ -149,7 +149,7 @@ public final class Maintenance {
     private Map<String, Integer> expected(MaintenanceRule rule, Predicate<Namespace> mayRead) {
         Map<String, Integer> expected = new TreeMap<>();
         parts.rules().baseline(rule).orElse(Baseline.EMPTY).byApplication().forEach((app, counts) -> {
-            int awaited = counts.awaitedBy(rule.target());
+            int awaited = counts.running();
             if (awaited > 0 && mayRead.test(app.namespace())) {
                 expected.put((app.namespace().isPublic() ? "" : app.namespace() + "/") + app.shown(), awaited);
             }

@@ -137,7 +137,7 @@ public final class Node implements NodeContext, AutoCloseable {
         standing = new OwnStanding(core::announce);
         receipts = new ReceiptRelay(core.watches().receipts(), this::peers, watchLoop);
         Loop listLoop = environment.loop("last-list");
-        pollers = new PollerExchange(config, core.watches().pollers(), this::peers, listLoop);
+        pollers = new PollerExchange(config, core.watches().pollers(), this::peers, listLoop, unsaved);
         deliveryPeers = new DeliveryPeers(this::peers, pollers, environment::nanos);
         deliveries = new DeliveryTracker(
                 core.watches(),

@@ -32,7 +32,8 @@ abstract class MaintenanceChange extends NodeCommand {
             paramLabel = "TEXT",
             description =
                     "Why the instances are out of service. The command refuses to change a rule with another reason.")
-    private @Nullable String reason;
+    @Nullable
+    String reason;
 
     @Option(names = "--take-over", description = "Also changes a rule of another login, or with another reason.")
     private boolean takesOver;

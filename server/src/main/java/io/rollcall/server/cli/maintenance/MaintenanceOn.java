@@ -3,6 +3,7 @@ package io.rollcall.server.cli.maintenance;
 import io.rollcall.server.cli.console.OptionValue;
 import io.rollcall.server.cli.remote.NodeClient;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -55,7 +56,11 @@ final class MaintenanceOn extends MaintenanceChange {
 
     @Override
     Optional<String> nextStep(NodeClient node) {
-        return Optional.of("To end the maintenance: " + at.suggest(selector.command("off"), node));
+        List<String> off = selector.command("off");
+        if (reason != null) {
+            off.add("--reason=" + reason);
+        }
+        return Optional.of("To end the maintenance: " + at.suggest(off, node));
     }
 
     /** A waiting command must not bring back a rule that someone has ended meanwhile. */

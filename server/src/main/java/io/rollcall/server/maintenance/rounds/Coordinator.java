@@ -148,17 +148,13 @@ public final class Coordinator implements Executor {
                 .toList();
     }
 
-    /**
-     * Refuses a request that would replace or end a rule of another login, or one with another reason.
-     *
-     * @param needsReason false if a request without a reason fits each reason
-     */
-    void requireOwn(MaintenanceRequest request, boolean needsReason) {
+    /** Refuses a request that would replace or end a rule of another login, or one with another reason. */
+    void requireOwn(MaintenanceRequest request) {
         String reason = request.terms().reason();
         String login = MaintenanceRule.loginOf(request.caller().author());
         for (MaintenanceRule rule : rules.active().withConditionsOf(request.selector())) {
             boolean hasOtherLogin = !login.isEmpty() && !rule.login().isEmpty() && !login.equals(rule.login());
-            boolean hasOtherReason = !reason.equals(rule.reason()) && (needsReason || !reason.isEmpty());
+            boolean hasOtherReason = !reason.equals(rule.reason());
             if ((hasOtherLogin || hasOtherReason) && request.controls(rule.target()) && !request.has(Flag.TAKE_OVER)) {
                 throw new ProblemException(
                         ProblemCode.FOREIGN_RULE,

@@ -91,7 +91,7 @@ final class OnOperation implements Coordinator.Operation {
             requireRule();
         }
         if (!isReadOnly) {
-            coordinator.requireOwn(request, true);
+            coordinator.requireOwn(request);
             Selection selection = select();
             if (coordinator.active(targets).isEmpty() && selection.matches().isEmpty()) {
                 requireAnnounced(selection);

@@ -50,23 +50,15 @@ record ReturnCheck(
                 continue;
             }
             unready.add(new Progress.Finding(match.shown(), why));
-            // A new weight can remove the obstacle.
-            if (match.fault() == null
-                    && (match.obstacle() == null
-                            || (request.weight() != null
-                                    && Overlay.hasWeightZero(match.shown().encoded())))) {
+            if (match.fault() == null && !staysOut(match)) {
                 harmful++;
             }
         }
-        Baseline present = Match.count(Match.withoutReplaced(ready.stream()));
+        Baseline present = Match.count(Match.withoutReplaced(running()));
         for (StoredName application : baseline.applications()) {
-            Baseline.Counts before = baseline.of(application);
-            Baseline.Counts now = present.of(application);
-            // A standby that returns first must not stand in for an instance that had calls.
-            int returned = request.selector().isWholeHost()
-                    ? now.expected() + now.keptOut()
-                    : now.expected() + Math.max(0, now.keptOut() - before.keptOut());
-            int awaited = before.awaitedBy(request.selector());
+            // Those that were kept out count on both sides, so none stands in for an instance that had calls.
+            int returned = present.of(application).running();
+            int awaited = baseline.of(application).running();
             if (returned < awaited) {
                 // A line of progress names only the first instances.
                 unready.sort(Comparator.comparing(
@@ -82,12 +74,24 @@ record ReturnCheck(
                 : waiting(Words.counted(harmful, "instance") + " that must not get calls yet", unready);
     }
 
-    /** The ready instances that can give a sign of life. An entry without a health check cannot. */
-    Stream<LiveInstance> watched() {
+    /** Whether an instance gets no calls after the end of the rule either. A new weight can remove its obstacle. */
+    private boolean staysOut(Match match) {
+        return match.obstacle() != null
+                && (selection.request().weight() == null
+                        || !Overlay.hasWeightZero(match.shown().encoded()));
+    }
+
+    /** A reboot also restarts the instances that are kept out. A deployment may not, so their old processes count too. */
+    private Stream<Match> running() {
+        boolean isReboot = selection.request().selector().isWholeHost();
         return selection.matches().stream()
-                .filter(match -> whyNotReady(match, Set.of()) == null)
-                .map(Match::shown)
-                .filter(each -> !each.kind().isPersistent() || isChecked.test(each.key()));
+                .filter(match ->
+                        whyNotReady(match, Set.of()) == null || (!isReboot && match.isFit() && staysOut(match)));
+    }
+
+    /** The running instances that can give a sign of life. An entry without a health check cannot. */
+    Stream<LiveInstance> watched() {
+        return running().map(Match::shown).filter(each -> !each.kind().isPersistent() || isChecked.test(each.key()));
     }
 
     private static Optional<Progress> waiting(String subject, List<Progress.Finding> unready) {

@@ -33,9 +33,9 @@ public record Baseline(Map<StoredName, Counts> byApplication) {
 
         private static final int MOST_PROCESSES = 64;
 
-        /** How many must return. A reboot also restarts the instances that were kept out, but a deployment may not. */
-        public int awaitedBy(RuleTarget rule) {
-            return rule.isWholeHost() ? expected + keptOut : expected;
+        /** How many must run again before the rule ends. */
+        public int running() {
+            return expected + keptOut;
         }
 
         public Counts plus(Counts other) {

@@ -101,10 +101,6 @@ public final class ClientConnection {
         return state;
     }
 
-    public boolean isClosedByClient() {
-        return state == State.CLOSED_BY_CLIENT;
-    }
-
     /** Sets the only listener, which must return quickly. It does not learn of an earlier change. */
     public void setListener(Runnable onChange) {
         listener = onChange;

@@ -14,7 +14,10 @@ import java.util.function.Predicate;
  * node knows the login and the time, so no other instance is ever suspected. Times are wall milliseconds. Thread-safe.
  */
 final class LateInstances {
-    /** The heap budget does not count the notes, so they may grow only by this number and a sixteenth between two sweeps. */
+    /** The heap of a note: its entry in the map and its time. The registry counts the key. */
+    private static final int NOTE_BYTES = 64;
+
+    /** The notes may grow by this number and a sixteenth between two sweeps. */
     private static final int SPARE_NOTES = 1_024;
 
     /** When a login that is no operator gave each instance its addresses at this node. */
@@ -29,6 +32,10 @@ final class LateInstances {
     void admitted(InstanceKey key, long at) {
         admittedAt.put(key, at);
         lastAdmission.accumulateAndGet(at, Math::max);
+    }
+
+    long bytes() {
+        return (long) admittedAt.size() * NOTE_BYTES;
     }
 
     void forgetEnded(Predicate<InstanceKey> isLive) {

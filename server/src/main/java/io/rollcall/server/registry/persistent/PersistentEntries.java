@@ -168,9 +168,9 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
         return entries.size();
     }
 
-    /** The {@link EntryFootprint} of all entries, and of this node's open proposals. */
+    /** The {@link EntryFootprint} of all entries and of this node's open proposals, and the notes of {@link #admitted}. */
     public long bytes() {
-        return bytes.total() + proposals.bytes();
+        return bytes.total() + proposals.bytes() + late.bytes();
     }
 
     /** The estimated heap of the committed entries of each namespace. */

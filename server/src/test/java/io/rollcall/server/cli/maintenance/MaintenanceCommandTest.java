@@ -100,7 +100,10 @@ class MaintenanceCommandTest {
 
     @Test
     void the_other_commands_name_the_rule() {
-        maintenance("on shop 1 --reason disk&fan --delay 0s").expect(0);
+        assertThat(maintenance("on shop 1 --reason disk&fan --delay 0s")
+                        .expect(0)
+                        .out())
+                .contains("rollcall maintenance off shop 1 '--reason=disk&fan'");
 
         for (String line : List.of(
                 "ls",
@@ -129,14 +132,14 @@ class MaintenanceCommandTest {
         assertThat(run("maintenance ls --namespace dev --json").json().path("rules"))
                 .isEmpty();
 
-        maintenance("off shop --where color=green --force").expect(0);
+        maintenance("off shop --where color=green --reason maintenance --force").expect(0);
         assertThat(run("maintenance ls --json").json().path("rules")).isEmpty();
     }
 
     @Test
     void the_json_says_whether_the_command_has_changed_anything() {
         String on = "on shop 1 --delay 0s --reason a";
-        String off = "off shop 1 --no-restart";
+        String off = "off shop 1 --no-restart --reason ab";
 
         assertThat(Stream.of(on, on, on + "b --take-over", off, off, off + " --weight 2", off + " --weight 2"))
                 .extracting(line -> maintenance(line + " --json")

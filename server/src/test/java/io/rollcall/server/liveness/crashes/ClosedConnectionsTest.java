@@ -53,7 +53,7 @@ class ClosedConnectionsTest {
     }
 
     private static void assertCrashed(LocalNode at, int instances) {
-        Eventually.until(connectionAt(at)::isClosedByClient);
+        Eventually.until(() -> connectionAt(at).state() == ClientConnection.State.CLOSED_BY_CLIENT);
         at.pass(Duration.ofSeconds(2));
         assertThat(at.node.liveness().crashes().findings().held().values())
                 .hasSize(instances)
@@ -151,7 +151,7 @@ class ClosedConnectionsTest {
             node.node.close();
             assertThat(client.socket().getInputStream().read()).isNegative();
         }
-        assertThat(connectionAt(node).isClosedByClient()).isFalse();
+        assertThat(connectionAt(node).state()).isNotEqualTo(ClientConnection.State.CLOSED_BY_CLIENT);
     }
 
     @ParameterizedTest

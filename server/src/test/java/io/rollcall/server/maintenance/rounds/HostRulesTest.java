@@ -100,7 +100,7 @@ class HostRulesTest {
         assertThat(run("doctor").expect(0).out()).containsPattern(STORY);
         assertThat(node.get("/metrics").text())
                 .contains("registry_host_drained{host=\"web-1\",registry_namespace=\"public\"} 1.0");
-        maintenance("off --host web-1 --force").expect(0);
+        maintenance("off --host web-1 --reason disk&fan --force").expect(0);
         assertThat(run("ls").err()).isEmpty();
     }
 

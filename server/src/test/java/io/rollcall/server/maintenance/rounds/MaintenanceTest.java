@@ -175,7 +175,7 @@ class MaintenanceTest {
         node.cancel(first);
         startGreen("ORDERS", "standby", 1);
 
-        expect("off" + FIRST, "INSTANCES", "0 of 1");
+        expect("off" + FIRST, "INSTANCES", "1 of 2");
     }
 
     @Test
@@ -251,9 +251,9 @@ class MaintenanceTest {
         start("ORDERS", "1", 1);
         startGreen("STOCK", "standby", 1);
 
-        expect("off host=web-1", "INSTANCES", "STOCK (1 of 2");
+        expect("off host=web-1 reason=again", "INSTANCES", "STOCK (1 of 2");
         start("STOCK", "new", 1);
-        expect("off host=web-1", "DONE");
+        expect("off host=web-1 reason=again", "DONE");
         expect("off host=web-1", "DONE");
         node.pass(Duration.ofMinutes(10));
         expect("off host=web-1", "INCOMPLETE", "no rule", "maintenance off STOCK --where color=green");

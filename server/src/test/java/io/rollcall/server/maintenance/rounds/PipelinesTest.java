@@ -96,6 +96,38 @@ class PipelinesTest {
     }
 
     @Test
+    void off_waits_for_a_drained_instance_that_has_not_returned() {
+        Instance drained = drainedNeighbour();
+        node.cancel(drained.key());
+
+        expect("off stable=0s" + FIRST, "INSTANCES", "1 of 2 ready");
+        node.register(drained);
+        expect("off stable=0s" + FIRST, "INSTANCES", "3 is an old registration");
+        node.register(deployments.process("ORDERS", "3", 1));
+        expect("off stable=0s" + FIRST, "DONE");
+    }
+
+    @Test
+    void a_drained_instance_needs_no_restart_but_a_sign_of_life() {
+        setPort(PortConnector.Result.ACCEPTED);
+        Instance drained = drainedNeighbour();
+
+        expect("off" + FIRST, "INSTANCES", "a sign of life", "3 may have crashed");
+        node.put("/eureka/apps/ORDERS/" + drained.id()).expect(200);
+        expect("off wait=0s" + FIRST, "DONE");
+    }
+
+    /** Begins a rule while a second instance of the host is drained, and restarts the first one. */
+    private Instance drainedNeighbour() {
+        Instance drained = deployments.process("ORDERS", "3", 1);
+        node.register(drained);
+        node.put("/eureka/apps/ORDERS/3/status?value=OUT_OF_SERVICE").expect(200);
+        expect("on" + FIRST, "DONE");
+        send(first(), 2);
+        return drained;
+    }
+
+    @Test
     void off_names_the_restarts_of_this_maintenance_only() {
         expect("on" + FIRST, "DONE");
         send(first(), 2);
@@ -161,7 +193,7 @@ class PipelinesTest {
         expect("on host=web-1 reason=disk", "DONE");
 
         expect("on host=web-1" + options, "FOREIGN_RULE", "'disk'", "--take-over");
-        expect("off host=web-1 force reason=patch", "FOREIGN_RULE");
+        expect("off host=web-1 force" + options, "FOREIGN_RULE", "'disk'", "--take-over");
         assertThat(up(node)).containsExactly("2");
         expect("off host=web-1 force reason=disk", "DONE");
     }

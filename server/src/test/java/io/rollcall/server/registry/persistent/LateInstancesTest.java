@@ -25,6 +25,7 @@ class LateInstancesTest {
 
         assertThat(noted.containsAll(live)).isTrue();
         assertThat(noted.size()).isLessThan(FLEET + FLEET / 8);
+        assertThat(late.bytes()).isEqualTo(64L * noted.size());
     }
 
     private static InstanceKey key(int number) {

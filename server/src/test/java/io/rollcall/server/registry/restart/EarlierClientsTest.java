@@ -105,6 +105,20 @@ class EarlierClientsTest {
     }
 
     @Test
+    void a_file_that_cannot_be_written_is_reported() throws IOException {
+        Files.createDirectories(folder.resolve("b+pollers/in-the-way"));
+
+        try (LocalNode node =
+                LocalNode.with("name=b", "data-dir=" + folder, "remember=true").start()) {
+            node.pass(ofSeconds(2));
+            assertThat(node.node.unsavedFiles().all())
+                    .singleElement()
+                    .asString()
+                    .contains("b+pollers");
+        }
+    }
+
+    @Test
     void the_pollers_of_a_node_count_for_as_long_as_it_refuses_reads() {
         try (VirtualCluster cluster = new VirtualCluster(folder, 2).start()) {
             LocalNode a = cluster.node("a");

@@ -81,6 +81,7 @@ class ReleasedDataIT {
         assertThat(List.of(has("data/a+hosts"), has("data/a+addresses"))).containsOnly(release.number() >= 7);
         assertThat(List.of(has("data/a+ports"), has("data/a+holds"), has("data/a+maintenance")))
                 .containsOnly(release.number() >= 8);
+        assertThat(has("data/a+pollers")).isEqualTo(release.number() >= 9);
         try (RollcallProcess node = new RollcallProcess("name=a", "data-dir=data", "health.enabled=false")) {
             useOptionalFiles(node);
             node.in(folder).started();

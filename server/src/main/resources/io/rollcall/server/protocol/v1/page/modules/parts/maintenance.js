@@ -82,7 +82,8 @@ const CHECKS = [
 /** @param {{rule: Rule, close: Close}} props */
 export function EndQuestion({ rule, close }) {
   const [check, choose] = useState("restart");
-  const options = { "no-restart": check === "no-restart", force: check === "force", "take-over": rule.hasLogin };
+  const takesOver = rule.hasLogin || rule.reason !== "";
+  const options = { "no-restart": check === "no-restart", force: check === "force", "take-over": takesOver };
   const polled = usePreview(maintenancePath("off", rule, options));
   return h(Question, { action: endMaintenance(rule, options, polled.value), close, preview: h(Fragment, null,
     h("div", { role: "radiogroup", "aria-label": "When to end" }, CHECKS.map(([value, label]) =>
