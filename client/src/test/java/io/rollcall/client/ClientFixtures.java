@@ -64,7 +64,7 @@ public final class ClientFixtures {
     public static byte[] json(Applications applications) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try {
-            EurekaJson.writeApplications(applications, bytes);
+            EurekaJson.writeApplications(json -> {}, applications, bytes);
         } catch (IOException impossible) {
             throw new AssertionError(impossible);
         }

@@ -168,12 +168,7 @@ public final class EurekaJson {
         });
     }
 
-    /** Writes a full list in the format that {@link #readApplications} reads. Leaves the stream open. */
-    public static void writeApplications(Applications applications, OutputStream into) throws IOException {
-        writeApplications(json -> {}, applications, into);
-    }
-
-    /** Writes the list with {@code firstFields} at the start of the root object. Readers of the list skip them. */
+    /** Writes a full list, and leaves the stream open. {@code firstFields} begin the root object; readers of the list skip them. */
     public static void writeApplications(Json.Writing firstFields, Applications applications, OutputStream into)
             throws IOException {
         try (JsonGenerator json = Json.FACTORY.createGenerator(into).disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET)) {

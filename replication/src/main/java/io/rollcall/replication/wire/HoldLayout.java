@@ -12,20 +12,17 @@ final class HoldLayout {
     static void write(HoldState hold, MessageWriter message) throws IOException {
         message.since(Releases.WITH_HOLDS, out -> {
             if (hold.equals(HoldState.NONE)) {
-                out.text("hold", null);
+                out.text(null);
                 return;
             }
-            out.number("hold", hold.number())
-                    .text(
-                            "heldFor",
-                            hold.reason() == null ? null : hold.reason().name())
-                    .text("port", hold.port().name())
-                    .text("conclusion", hold.conclusion().name());
+            out.number(hold.number())
+                    .text(hold.reason() == null ? null : hold.reason().name())
+                    .text(hold.port().name())
+                    .text(hold.conclusion().name());
             if (hold.origin() == null) {
-                out.text("origin", null);
+                out.text(null);
             } else {
-                out.node("origin", hold.origin().writer())
-                        .number("originSeq", hold.origin().seq());
+                out.node(hold.origin().writer()).number(hold.origin().seq());
             }
         });
     }

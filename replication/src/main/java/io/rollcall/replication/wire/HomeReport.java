@@ -39,16 +39,16 @@ public record HomeReport(Vector heard, List<Stay> stays) {
         }
 
         private void write(MessageWriter out) throws IOException {
-            out.node("home", of.home())
-                    .number("beat", of.beat())
-                    .nanos("sinceVouch", of.sinceVouch())
-                    .nanos("sinceAlive", of.sinceAlive())
-                    .nanos("endedLeases", of.endedLeases())
-                    .nanos("least", least);
+            out.node(of.home())
+                    .number(of.beat())
+                    .nanos(of.sinceVouch())
+                    .nanos(of.sinceAlive())
+                    .nanos(of.endedLeases())
+                    .nanos(least);
             if (elapsed == null) {
-                out.text("elapsed", null);
+                out.text(null);
             } else {
-                out.nanos("elapsed", elapsed);
+                out.nanos(elapsed);
             }
             out.since(8, hold::write);
         }
@@ -74,7 +74,7 @@ public record HomeReport(Vector heard, List<Stay> stays) {
         }
 
         private void write(MessageWriter out) throws IOException {
-            out.flag("holdIsOver", isOver).nanos("hiddenLeases", hiddenLeases);
+            out.flag(isOver).nanos(hiddenLeases);
         }
     }
 
@@ -87,6 +87,6 @@ public record HomeReport(Vector heard, List<Stay> stays) {
     }
 
     void write(MessageWriter out) throws IOException {
-        out.vector("heard", heard).rows("stays", stays, Stay::write);
+        out.vector(heard).rows(stays, Stay::write);
     }
 }

@@ -48,9 +48,9 @@ public sealed interface OutboxItem {
         @Override
         public void write(MessageWriter out) throws IOException {
             out.open(FORM)
-                    .number("fromSeq", fromSeq)
-                    .number("toSeq", toSeq)
-                    .objects("writes", writes, Write::write)
+                    .number(fromSeq)
+                    .number(toSeq)
+                    .list(writes, Write::write)
                     .end();
         }
     }
@@ -122,9 +122,9 @@ public sealed interface OutboxItem {
         @Override
         public void write(MessageWriter out) throws IOException {
             out.open(FORM)
-                    .rows("writers", writers, Progress::write)
+                    .rows(writers, Progress::write)
                     .retired(retired)
-                    .list("preserved", preserved, (home, list) -> list.node("home", home))
+                    .list(preserved, (home, list) -> list.node(home))
                     .end();
         }
 
@@ -160,11 +160,11 @@ public sealed interface OutboxItem {
             }
 
             private void write(MessageWriter out) throws IOException {
-                out.node("writer", writer)
-                        .number("seq", seq)
-                        .number("beat", beat)
+                out.node(writer)
+                        .number(seq)
+                        .number(beat)
                         .since(8, silence::write)
-                        .since(8, age -> age.nanos("sinceVouched", sinceVouched));
+                        .since(8, age -> age.nanos(sinceVouched));
             }
         }
     }

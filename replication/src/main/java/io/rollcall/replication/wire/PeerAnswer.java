@@ -33,7 +33,7 @@ public sealed interface PeerAnswer {
 
         @Override
         public void write(MessageWriter out) throws IOException {
-            out.list("unknownContents", unknownContents, (key, list) -> list.key("key", key));
+            out.list(unknownContents, (key, list) -> list.key(key));
         }
     }
 
@@ -75,10 +75,7 @@ public sealed interface PeerAnswer {
             }
 
             private void write(MessageWriter out) throws IOException {
-                out.node("home", home)
-                        .number("beat", beat)
-                        .nanos("sinceVouched", sinceVouched)
-                        .since(8, silence::write);
+                out.node(home).number(beat).nanos(sinceVouched).since(8, silence::write);
             }
         }
 
@@ -104,15 +101,15 @@ public sealed interface PeerAnswer {
 
         @Override
         public void write(MessageWriter out) throws IOException {
-            out.flag("ready", ready)
-                    .flag("whole", whole)
-                    .vector("upTo", upTo)
-                    .vector("floors", floors)
+            out.flag(ready)
+                    .flag(whole)
+                    .vector(upTo)
+                    .vector(floors)
                     .retired(retired)
-                    .rows("homes", homes, HomeAge::write)
+                    .rows(homes, HomeAge::write)
                     .digestKey(key)
-                    .objects("records", records, RecordLayout::write)
-                    .cursor("next", next);
+                    .list(records, RecordLayout::write)
+                    .cursor(next);
             report.write(out);
         }
     }
@@ -139,7 +136,7 @@ public sealed interface PeerAnswer {
 
         @Override
         public void write(MessageWriter out) throws IOException {
-            out.list("verdicts", results, (result, list) -> list.text("verdict", result.name()));
+            out.list(results, (result, list) -> list.text(result.name()));
         }
     }
 
@@ -151,7 +148,7 @@ public sealed interface PeerAnswer {
 
         @Override
         public void write(MessageWriter out) throws IOException {
-            out.digestKey(key).hash("root", root);
+            out.digestKey(key).number(root);
         }
     }
 
@@ -173,9 +170,9 @@ public sealed interface PeerAnswer {
         @Override
         public void write(MessageWriter out) throws IOException {
             out.digestKey(key)
-                    .vector("vector", vector)
-                    .list("buckets", buckets, (bucket, list) -> list.number("bucket", bucket))
-                    .objects("records", records, Listed::write);
+                    .vector(vector)
+                    .list(buckets, (bucket, list) -> list.number(bucket))
+                    .list(records, Listed::write);
         }
     }
 
@@ -191,7 +188,7 @@ public sealed interface PeerAnswer {
 
         @Override
         public void write(MessageWriter out) throws IOException {
-            out.objects("records", records, RecordLayout::write);
+            out.list(records, RecordLayout::write);
         }
     }
 
@@ -221,8 +218,7 @@ public sealed interface PeerAnswer {
             }
 
             private void write(MessageWriter out) throws IOException {
-                int number = this instanceof Renewed ? 0 : this instanceof NotFound ? 1 : 2;
-                out.constant("result", number, getClass().getSimpleName());
+                out.number(this instanceof Renewed ? 0 : this instanceof NotFound ? 1 : 2);
                 if (this instanceof Conflict newer) {
                     RecordLayout.write(newer.stored, out);
                 }
@@ -239,7 +235,7 @@ public sealed interface PeerAnswer {
 
         @Override
         public void write(MessageWriter out) throws IOException {
-            out.rows("results", results, Result::write);
+            out.rows(results, Result::write);
         }
     }
 
@@ -276,11 +272,11 @@ public sealed interface PeerAnswer {
 
         @Override
         public void write(MessageWriter out) throws IOException {
-            out.constant("state", STATES.indexOf(state), state.name())
-                    .number("watchers", watchers)
-                    .number("behind", behind)
-                    .number("pollers", pollers)
-                    .number("slowestPollMillis", slowestPoll.toMillis());
+            out.number(STATES.indexOf(state))
+                    .number(watchers)
+                    .number(behind)
+                    .number(pollers)
+                    .number(slowestPoll.toMillis());
         }
     }
 
@@ -292,7 +288,7 @@ public sealed interface PeerAnswer {
 
         @Override
         public void write(MessageWriter out) throws IOException {
-            out.document("answer", answer);
+            out.document(answer);
         }
     }
 
@@ -306,7 +302,7 @@ public sealed interface PeerAnswer {
         public void write(MessageWriter out) throws IOException {
             // The reason may quote any input. Unpaired surrogates are replaced, because the receiver would refuse them.
             String start = why.substring(0, Math.min(why.length(), WireLimits.REASON));
-            out.text("why", new String(start.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8));
+            out.text(new String(start.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8));
         }
     }
 }

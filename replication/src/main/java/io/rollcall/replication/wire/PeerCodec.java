@@ -4,7 +4,6 @@ import io.rollcall.client.wire.Excerpt;
 import io.rollcall.replication.record.NodeId;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
 
 /**
@@ -41,7 +40,7 @@ public final class PeerCodec {
     }
 
     public static byte[] encodeFor(int release, NodeId sender, long newestOfReceiver, PeerAnswer answer) {
-        return message(release, sender, number(answer), out -> answer.write(out.number("newest", newestOfReceiver)));
+        return message(release, sender, number(answer), out -> answer.write(out.number(newestOfReceiver)));
     }
 
     private static int number(PeerAnswer answer) {
@@ -55,9 +54,9 @@ public final class PeerCodec {
 
     private static byte[] message(int release, NodeId sender, int number, MessageWriter.Fields fields) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(512);
-        try (MessageWriter out = MessageWriter.smile(bytes, release)) {
-            out.open(VERSION).number("release", Releases.CURRENT);
-            fields.write(out.number("kind", number).node("sender", sender));
+        try (MessageWriter out = new MessageWriter(bytes, release)) {
+            out.open(VERSION).number(Releases.CURRENT);
+            fields.write(out.number(number).node(sender));
             out.end();
         } catch (IOException impossible) {
             throw new UncheckedIOException("a message of values that were checked cannot be written", impossible);
@@ -130,20 +129,5 @@ public final class PeerCodec {
 
     private static String reason(Exception broken) {
         return Excerpt.of(String.valueOf(broken.getMessage()), 200);
-    }
-
-    /** Converts an encoded answer to a request of that kind to JSON with named fields, for display. */
-    public static String answerAsJson(PeerRequest.Kind kind, byte[] bytes) throws MalformedMessageException {
-        FromPeer<PeerAnswer> from = decodeAnswer(kind, bytes);
-        StringWriter text = new StringWriter();
-        try (MessageWriter out = MessageWriter.json(text)) {
-            out.object(fields -> from.message()
-                    .write(fields.node("sender", from.sender())
-                            .number("newestOfReceiver", from.newestOfReceiver())
-                            .text("answer", from.message().getClass().getSimpleName())));
-        } catch (IOException impossible) {
-            throw new UncheckedIOException("writing to memory failed", impossible);
-        }
-        return text.toString();
     }
 }

@@ -90,7 +90,7 @@ public sealed interface PeerRequest {
 
         @Override
         public void write(MessageWriter out) throws IOException {
-            out.objects("items", items, OutboxItem::write);
+            out.list(items, OutboxItem::write);
         }
     }
 
@@ -106,7 +106,7 @@ public sealed interface PeerRequest {
 
         @Override
         public void write(MessageWriter out) throws IOException {
-            out.vector("seen", seen).flag("whole", whole).cursor("after", after);
+            out.vector(seen).flag(whole).cursor(after);
         }
     }
 
@@ -118,7 +118,7 @@ public sealed interface PeerRequest {
 
         @Override
         public void write(MessageWriter out) throws IOException {
-            out.digestKey(key).hash("root", root);
+            out.digestKey(key).number(root);
         }
     }
 
@@ -160,10 +160,10 @@ public sealed interface PeerRequest {
 
         @Override
         public void write(MessageWriter out) throws IOException {
-            out.vector("vector", vector)
-                    .objects("records", records, RecordLayout::write)
-                    .list("wanted", wanted, (name, list) -> list.recordName(name))
-                    .list("absent", absent, (name, list) -> list.recordName(name));
+            out.vector(vector)
+                    .list(records, RecordLayout::write)
+                    .list(wanted, (name, list) -> list.recordName(name))
+                    .list(absent, (name, list) -> list.recordName(name));
         }
     }
 
@@ -175,7 +175,7 @@ public sealed interface PeerRequest {
             }
 
             private void write(MessageWriter out) throws IOException {
-                out.key("key", key).version(version);
+                out.key(key).version(version);
             }
         }
 
@@ -189,7 +189,7 @@ public sealed interface PeerRequest {
 
         @Override
         public void write(MessageWriter out) throws IOException {
-            out.node("home", home).rows("renewals", renewals, Renewal::write);
+            out.node(home).rows(renewals, Renewal::write);
         }
     }
 
@@ -202,7 +202,7 @@ public sealed interface PeerRequest {
             }
 
             private void write(MessageWriter out) throws IOException {
-                out.key("key", key).nanos("within", within);
+                out.key(key).nanos(within);
             }
         }
 
@@ -216,7 +216,7 @@ public sealed interface PeerRequest {
 
         @Override
         public void write(MessageWriter out) throws IOException {
-            out.rows("claims", claims, Claim::write);
+            out.rows(claims, Claim::write);
         }
     }
 
@@ -251,16 +251,8 @@ public sealed interface PeerRequest {
 
         @Override
         public void write(MessageWriter out) throws IOException {
-            out.number("number", number)
-                    .vector("upTo", upTo)
-                    .number("raft", raft)
-                    .text("namespace", namespace.name());
-            out.since(
-                    8,
-                    more -> more.list(
-                            "applications",
-                            new TreeSet<>(applications),
-                            (name, each) -> each.text("application", name)));
+            out.number(number).vector(upTo).number(raft).text(namespace.name());
+            out.since(8, more -> more.list(new TreeSet<>(applications), (name, each) -> each.text(name)));
         }
     }
 
@@ -272,7 +264,7 @@ public sealed interface PeerRequest {
 
         @Override
         public void write(MessageWriter out) throws IOException {
-            out.document("question", question);
+            out.document(question);
         }
     }
 }

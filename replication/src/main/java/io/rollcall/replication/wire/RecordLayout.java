@@ -35,12 +35,12 @@ final class RecordLayout {
             out.open(encoded == null ? TOMBSTONE : INSTANCE)
                     .instance(instance.key(), instance.version(), instance.dot());
             if (encoded == null) {
-                out.text("reason", String.valueOf(instance.reason()));
+                out.text(String.valueOf(instance.reason()));
             } else {
-                out.json("statement", encoded.members())
-                        .text("status", encoded.status().name())
-                        .number("renewalSeconds", encoded.lease().renewalSeconds())
-                        .number("durationSeconds", encoded.lease().durationSeconds());
+                out.bytes(encoded.members())
+                        .text(encoded.status().name())
+                        .number(encoded.lease().renewalSeconds())
+                        .number(encoded.lease().durationSeconds());
             }
             writeProcess(instance.process(), out);
             if (encoded != null) {
@@ -51,7 +51,7 @@ final class RecordLayout {
     }
 
     static MessageWriter writeProcess(long process, MessageWriter out) throws IOException {
-        return out.since(9, added -> added.number("process", process));
+        return out.since(9, added -> added.number(process));
     }
 
     static long readProcess(MessageReader in) throws IOException {

@@ -24,6 +24,6 @@ public enum Silence {
     }
 
     void write(MessageWriter out) throws IOException {
-        out.constant("silence", BY_NUMBER.indexOf(this), name());
+        out.number(BY_NUMBER.indexOf(this));
     }
 }

@@ -33,7 +33,6 @@ final class MessageProperties {
         try {
             byte[] again = PeerCodec.encode(read.sender(), read.newestOfReceiver(), read.message());
             require(PeerCodec.decodeAnswer(kind, again).equals(fromThisRelease(read)), read);
-            require(!PeerCodec.answerAsJson(kind, again).isEmpty(), read);
         } catch (MalformedMessageException refused) {
             throw new IllegalStateException("refused what was read before: " + read, refused);
         }

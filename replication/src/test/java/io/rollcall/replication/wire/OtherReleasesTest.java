@@ -43,19 +43,19 @@ class OtherReleasesTest {
 
     private static byte[] ofRelease99(MessageWriter.Fields fields) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (MessageWriter out = MessageWriter.smile(bytes, 99)) {
-            fields.write(out.open(2).number("release", 99));
+        try (MessageWriter out = new MessageWriter(bytes, 99)) {
+            fields.write(out.open(2).number(99));
             out.since(99, OtherReleasesTest::unknownFields).end();
         }
         return bytes.toByteArray();
     }
 
     private static void unknownFields(MessageWriter out) throws IOException {
-        out.node("", new NodeId("c", 3))
-                .flag("", true)
-                .text("", null)
-                .document("", "bytes")
-                .rows("", List.of(B), (node, row) -> row.node("", node));
+        out.node(new NodeId("c", 3))
+                .flag(true)
+                .text(null)
+                .document("bytes")
+                .rows(List.of(B), (node, row) -> row.node(node));
     }
 
     @Test
@@ -118,10 +118,9 @@ class OtherReleasesTest {
                 .findFirst()
                 .orElseThrow();
 
-        byte[] asked =
-                ofRelease99(out -> request.write(out.number("kind", kind.number).node("sender", A)));
-        byte[] answered = ofRelease99(out -> answer.write(
-                out.number("kind", 10L + kind.number).node("sender", A).number("newest", 3)));
+        byte[] asked = ofRelease99(out -> request.write(out.number(kind.number).node(A)));
+        byte[] answered = ofRelease99(
+                out -> answer.write(out.number(10L + kind.number).node(A).number(3)));
 
         assertThat(PeerCodec.decodeRequest(kind, asked)).isEqualTo(new FromPeer<>(A, 99, 0, request));
         assertThat(PeerCodec.decodeAnswer(kind, answered)).isEqualTo(new FromPeer<>(A, 99, 3, answer));
@@ -130,22 +129,16 @@ class OtherReleasesTest {
     @Test
     void unknown_items_and_unknown_fields_of_rows_shift_no_later_node() throws IOException {
         MessageWriter.Fields unknown = out -> out.since(99, OtherReleasesTest::unknownFields);
-        MessageWriter.Writing<Integer> row = (silence, out) -> unknown.write(out.node("writer", B)
-                .number("seq", 5)
-                .number("beat", 6)
-                .number("silence", silence)
-                .number("sinceVouched", 0));
-        byte[] batch = ofRelease99(
-                out -> out.number("kind", 1).node("sender", A).list("items", List.of(42, 1), (form, item) -> {
-                    item.open(form);
-                    if (form == 1) {
-                        item.rows("writers", List.of(1, 42), row)
-                                .retired(new TreeMap<>())
-                                .list("preserved", List.of(), row);
-                    }
-                    unknown.write(item);
-                    item.end();
-                }));
+        MessageWriter.Writing<Integer> row = (silence, out) ->
+                unknown.write(out.node(B).number(5).number(6).number(silence).number(0));
+        byte[] batch = ofRelease99(out -> out.number(1).node(A).list(List.of(42, 1), (form, item) -> {
+            item.open(form);
+            if (form == 1) {
+                item.rows(List.of(1, 42), row).retired(new TreeMap<>()).list(List.of(), row);
+            }
+            unknown.write(item);
+            item.end();
+        }));
 
         assertThat(PeerCodec.decodeRequest(PeerRequest.Kind.BATCH, batch).message())
                 .isEqualTo(summary(HELD, new Progress(B, 5, 6)));
@@ -153,10 +146,8 @@ class OtherReleasesTest {
 
     @Test
     void an_added_field_may_name_a_node_that_later_fields_name_again() throws IOException {
-        byte[] bytes = ofRelease99(out -> out.since(99, added -> added.node("", B))
-                .node("", A)
-                .node("", B)
-                .node("", A));
+        byte[] bytes = ofRelease99(
+                out -> out.since(99, added -> added.node(B)).node(A).node(B).node(A));
         try (MessageReader in = new MessageReader(bytes)) {
             in.open("message");
             in.number("version");

@@ -43,7 +43,6 @@ class PeerCodecTest {
                     new FromPeer<>(generator.node(), Releases.CURRENT, newest, generator.answer(kind));
             byte[] bytes = PeerCodec.encode(said.sender(), newest, said.message());
             assertThat(PeerCodec.decodeAnswer(kind, bytes)).as("seed %d", seed).isEqualTo(said);
-            assertThat(PeerCodec.answerAsJson(kind, bytes)).contains("\"answer\" : ");
         }
     }
 

@@ -2,13 +2,11 @@ package io.rollcall.server.api;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.rollcall.server.api.http.JsonResponse;
 import io.rollcall.server.platform.memory.NoRoomException;
@@ -54,11 +52,6 @@ public final class Documents {
             }
             throw wrapped;
         }
-    }
-
-    /** Writes a record as the next value of a larger document. */
-    public static void write(JsonGenerator json, Record document) throws IOException {
-        MAPPER.writer().without(SerializationFeature.FLUSH_AFTER_WRITE_VALUE).writeValue(json, document);
     }
 
     /** Documents have null in place of an empty text. */

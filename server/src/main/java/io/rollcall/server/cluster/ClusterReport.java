@@ -40,17 +40,6 @@ public record ClusterReport(
         remotes = List.copyOf(remotes);
     }
 
-    /** Creates the report of a node without remotes. */
-    public ClusterReport(
-            ClusterView view,
-            List<SourceState> sources,
-            String configuredBy,
-            EurekaReport eureka,
-            TlsReport tls,
-            List<ConfigClient> configClients) {
-        this(view, sources, configuredBy, eureka, tls, configClients, List.of());
-    }
-
     /** Why a peer or a source of peers is missing, and which setting to check. It is a document of the HTTP API. */
     public record Missing(
             String what, @Nullable String node, @Nullable String link, String why, @JsonProperty("look") String hint) {}
@@ -58,7 +47,7 @@ public record ClusterReport(
     public static ClusterReport alone(NodeId self) {
         KnownNode only = new KnownNode(self, Optional.empty(), 0, 0, 0, 0, false);
         ClusterView view = new ClusterView(self, true, "", false, List.of(only), List.of(), Map.of());
-        return new ClusterReport(view, List.of(), "default", EurekaReport.NONE, TlsReport.NONE, List.of());
+        return new ClusterReport(view, List.of(), "default", EurekaReport.NONE, TlsReport.NONE, List.of(), List.of());
     }
 
     /** Returns this report with the links to the peers. The counters of both stay. */

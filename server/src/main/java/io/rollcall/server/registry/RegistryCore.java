@@ -66,19 +66,7 @@ public record RegistryCore(
             Loop entryLoop,
             Loop watchLoop,
             Duration watchInterval,
-            long heapBytes) {
-        /** With the heap of this process. */
-        public Inputs(InstantSource wall, LongSupplier nanos, RandomGenerator random, Loop entryLoop, Loop watchLoop) {
-            this(
-                    wall,
-                    nanos,
-                    random,
-                    entryLoop,
-                    watchLoop,
-                    WatchHub.ROUND_INTERVAL,
-                    Runtime.getRuntime().maxMemory());
-        }
-    }
+            long heapBytes) {}
 
     /**
      * Creates an empty registry.

@@ -13,11 +13,7 @@ public sealed interface RegistryRequest {
      *
      * @param process the client's first lastDirtyTimestamp, by which nodes recognize its process; 0 if unknown
      */
-    record Register(Instance instance, long process) implements RegistryRequest {
-        public Register(Instance instance) {
-            this(instance, 0);
-        }
-    }
+    record Register(Instance instance, long process) implements RegistryRequest {}
 
     /** Renews a lease of the version with this lastDirtyTimestamp, in milliseconds since the epoch. */
     record Renew(InstanceKey key, InstanceStatus status, long lastDirtyTimestamp) implements RegistryRequest {}

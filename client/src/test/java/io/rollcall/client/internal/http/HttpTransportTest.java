@@ -68,7 +68,7 @@ class HttpTransportTest {
 
     private static final RegistryRequest FETCH = new RegistryRequest.FetchAll();
     private static final Instance OWN = up("SHOP", "shop-1").withLastDirtyTimestamp(1_700_000_000_123L);
-    private static final RegistryRequest REGISTER = new RegistryRequest.Register(OWN);
+    private static final RegistryRequest REGISTER = new RegistryRequest.Register(OWN, 0);
     private static final RegistryRequest RENEW =
             new RegistryRequest.Renew(OWN.key(), InstanceStatus.UP, 1_700_000_000_123L);
     private static final RegistryRequest CANCEL = new RegistryRequest.Cancel(OWN.key());

@@ -79,35 +79,13 @@ public record LiveInstance(
     /** Returns the instance for readers. Writes must not use it, or the host's drain would get into a record. */
     public LiveInstance withMaintenance() {
         return isInMaintenance && status == InstanceStatus.UP
-                ? new LiveInstance(
-                        key,
-                        kind,
-                        encoded,
-                        InstanceStatus.OUT_OF_SERVICE,
-                        overriddenStatus,
-                        lease,
-                        lastUpdatedMillis,
-                        action,
-                        true,
-                        process,
-                        steadySinceMillis)
+                ? shownAs(kind, encoded, InstanceStatus.OUT_OF_SERVICE)
                 : this;
     }
 
     /** Returns this instance as the list of changes shows it after its removal. */
     public LiveInstance deleted(long nowMillis) {
-        return new LiveInstance(
-                key,
-                kind,
-                encoded,
-                status,
-                overriddenStatus,
-                lease,
-                nowMillis,
-                ActionType.DELETED,
-                isInMaintenance,
-                process,
-                steadySinceMillis);
+        return withTimes(nowMillis, ActionType.DELETED, steadySinceMillis);
     }
 
     /** Whether the instance is out of service. A drained instance that shuts down may have the status DOWN. */
@@ -123,34 +101,12 @@ public record LiveInstance(
     }
 
     public LiveInstance modified() {
-        return new LiveInstance(
-                key,
-                kind,
-                encoded,
-                status,
-                overriddenStatus,
-                lease,
-                lastUpdatedMillis,
-                ActionType.MODIFIED,
-                isInMaintenance,
-                process,
-                steadySinceMillis);
+        return withTimes(lastUpdatedMillis, ActionType.MODIFIED, steadySinceMillis);
     }
 
     /** Not DOWN, because Spring's health endpoint shows the listed status, and probes would restart a living process. */
     public LiveInstance skipped() {
-        return new LiveInstance(
-                key,
-                InstanceKind.SKIPPED,
-                encoded,
-                InstanceStatus.UNKNOWN,
-                overriddenStatus,
-                lease,
-                lastUpdatedMillis,
-                action,
-                isInMaintenance,
-                process,
-                steadySinceMillis);
+        return shownAs(InstanceKind.SKIPPED, encoded, InstanceStatus.UNKNOWN);
     }
 
     public boolean isSkipped() {
@@ -162,11 +118,16 @@ public record LiveInstance(
     }
 
     public LiveInstance withEncoded(EncodedInstance other) {
+        return shownAs(kind, other, status);
+    }
+
+    /** Returns this instance with what readers see of it. Its override, lease, process and times stay. */
+    public LiveInstance shownAs(InstanceKind shownKind, EncodedInstance statement, InstanceStatus shownStatus) {
         return new LiveInstance(
                 key,
-                kind,
-                other,
-                status,
+                shownKind,
+                statement,
+                shownStatus,
                 overriddenStatus,
                 lease,
                 lastUpdatedMillis,
@@ -174,6 +135,21 @@ public record LiveInstance(
                 isInMaintenance,
                 process,
                 steadySinceMillis);
+    }
+
+    private LiveInstance withTimes(long updatedMillis, ActionType lastAction, long steadyMillis) {
+        return new LiveInstance(
+                key,
+                kind,
+                encoded,
+                status,
+                overriddenStatus,
+                lease,
+                updatedMillis,
+                lastAction,
+                isInMaintenance,
+                process,
+                steadyMillis);
     }
 
     /** Returns this instance with the steady time of its earlier state, if callers see the same process as before. */
@@ -184,20 +160,7 @@ public record LiveInstance(
                 && status == before.status
                 && isInMaintenance == before.isInMaintenance
                 && (encoded.equals(before.encoded) || address(encoded).equals(address(before.encoded)));
-        return before != null && isSteady
-                ? new LiveInstance(
-                        key,
-                        kind,
-                        encoded,
-                        status,
-                        overriddenStatus,
-                        lease,
-                        lastUpdatedMillis,
-                        action,
-                        isInMaintenance,
-                        process,
-                        before.steadySinceMillis)
-                : this;
+        return before != null && isSteady ? withTimes(lastUpdatedMillis, action, before.steadySinceMillis) : this;
     }
 
     private static List<Object> address(EncodedInstance encoded) {

@@ -51,21 +51,9 @@ public final class ShownInstances implements ChangeListener {
         EncodedInstance encoded = EncodedInstance.of(
                 StatusRules.withValues(StatusState.unmarked(stated.encoded().instance()), over));
         InstanceStatus override = stated.overriddenStatus();
-        return new LiveInstance(
-                stated.key(),
-                stated.kind(),
-                encoded,
-                StatusRules.shown(
-                        encoded, // An override UNKNOWN shows only in the status.
-                        override == InstanceStatus.UNKNOWN && stated.status() != override ? null : override,
-                        null),
-                override,
-                stated.lease(),
-                stated.lastUpdatedMillis(),
-                stated.action(),
-                stated.isInMaintenance(),
-                stated.process(),
-                stated.steadySinceMillis());
+        // An override UNKNOWN shows only in the status.
+        InstanceStatus set = override == InstanceStatus.UNKNOWN && stated.status() != override ? null : override;
+        return stated.shownAs(stated.kind(), encoded, StatusRules.shown(encoded, set, null));
     }
 
     /** Returns a listed instance as readers see it. */

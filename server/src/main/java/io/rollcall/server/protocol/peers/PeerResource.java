@@ -2,7 +2,6 @@ package io.rollcall.server.protocol.peers;
 
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.replication.wire.MalformedMessageException;
-import io.rollcall.replication.wire.PeerCodec;
 import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.server.platform.access.Role;
 import io.rollcall.server.platform.http.outgoing.PackedBody;
@@ -129,13 +128,7 @@ public record PeerResource(@Nullable PeerGate gate, Handler answers) implements 
             return Answer.words(413, String.valueOf(unreadable.getMessage()));
         }
         try {
-            byte[] answer = answers.answer(kind, message);
-            if ("application/json".equals(request.getHeader("Accept"))) {
-                // An operator with the credentials of a peer can read the answer.
-                byte[] json = PeerCodec.answerAsJson(kind, answer).getBytes(StandardCharsets.UTF_8);
-                return new Answer(200, "application/json", PackedBody.of(json));
-            }
-            return new Answer(200, PeerHeaders.SMILE, PackedBody.of(answer));
+            return new Answer(200, PeerHeaders.SMILE, PackedBody.of(answers.answer(kind, message)));
         } catch (MalformedMessageException malformed) {
             String words = Excerpt.of(String.valueOf(malformed.getMessage()), 300);
             log.warn("{} sent a {} that cannot be read: {}", passed.peer(), kind.path(), words);

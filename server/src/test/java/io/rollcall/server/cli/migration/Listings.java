@@ -54,7 +54,7 @@ final class Listings {
         byApp.forEach((app, listed) -> applications.add(new Application(app, listed)));
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try {
-            EurekaJson.writeApplications(new Applications("1", "", applications), bytes);
+            EurekaJson.writeApplications(json -> {}, new Applications("1", "", applications), bytes);
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }

@@ -59,6 +59,7 @@ public final class ClusterReports {
                 "flag --peers",
                 EurekaReport.NONE,
                 TlsReport.NONE,
+                List.of(),
                 List.of());
     }
 
@@ -105,6 +106,7 @@ public final class ClusterReports {
                 "file /etc/rollcall.yaml",
                 EurekaReport.NONE,
                 ending(),
+                List.of(),
                 List.of());
     }
 

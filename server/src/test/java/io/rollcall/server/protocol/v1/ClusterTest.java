@@ -107,6 +107,7 @@ class ClusterTest {
                 "flag --peers",
                 EurekaReport.NONE,
                 TlsReport.NONE,
+                List.of(),
                 List.of());
 
         JsonNode cluster = node.json("/api/v1/cluster");
