@@ -121,7 +121,7 @@ public record LiveInstance(
         return shownAs(kind, other, status);
     }
 
-    /** Returns this instance with what readers see of it. Its override, lease, process and times stay. */
+    /** Returns a copy with another kind, statement and status. The override, lease, process and times stay. */
     public LiveInstance shownAs(InstanceKind shownKind, EncodedInstance statement, InstanceStatus shownStatus) {
         return new LiveInstance(
                 key,
