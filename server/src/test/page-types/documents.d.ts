@@ -21,6 +21,7 @@ type DrainReport = { nodes: { name: string; state: string; dead?: boolean }[] };
 
 type Change = InstanceName & {
   at: string; event: string; says: string; by: string | null; node: string; times: number; address: string | null;
+  host: string | null; kind: string;
 };
 type PageState = {
   commit: string | null; commitDate: string | null;
@@ -37,7 +38,7 @@ type Verdict = {
   flapping: string[]; fallback: string | null;
 };
 type Outage = {
-  app: string; story: string[]; sharedHost: string | null; sharedZone: string | null; lostCount: number;
+  app: string; story: string[]; next: string | null; sharedHost: string | null; sharedZone: string | null; lostCount: number;
   lost: { id: string; address: string | null; host: string | null; zone: string | null; since: string | null; says: string }[];
 };
 

@@ -70,7 +70,11 @@ public final class Peering {
     /** Same as {@link #takeOver}, with the newer copy that the former home has sent. */
     public void takeOverNewer(InstanceKey key, RegistryRecord newer) {
         synchronized (replica) {
+            RegistryRecord before = parts.state.table().live(key);
             parts.merger.merge(newer);
+            if (before != null && !before.equals(parts.state.table().live(key))) {
+                parts.state.events().counted(ReplicationCounter.FORWARD_NEWER, key);
+            }
             parts.takeovers.noteRouteThroughHome(key);
             parts.takeovers.takeOver(key, ReplicationCounter.TAKEOVER_NEWER);
         }

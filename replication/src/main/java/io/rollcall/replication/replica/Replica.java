@@ -100,9 +100,11 @@ public final class Replica {
         parts.admission = limits;
     }
 
-    /** Replaces the drained hosts, for the present instances and all later ones. */
-    public synchronized void applyRules(RuleCoverage hosts) {
-        state.live().applyRules(hosts).forEach(parts.publisher::republish);
+    /** Replaces the drained hosts, for the present instances and all later ones. Returns the changed instances. */
+    public synchronized List<InstanceKey> applyRules(RuleCoverage hosts) {
+        List<InstanceKey> changed = state.live().applyRules(hosts);
+        changed.forEach(parts.publisher::republish);
+        return changed;
     }
 
     public Peering peering() {

@@ -28,7 +28,7 @@ public record HistoryDocument(
      * @param by who caused it; null if the registry did, or if the client may not see it
      * @param write identifies the write that caused the event; all nodes report the same value
      * @param limit the cause of the event {@code REFUSED}
-     * @param address the IP address and port, if the instance left or changed its status; {@code host} is set in the
+     * @param address the IP address and port, unless the event is an ordinary registration or a conflict; {@code host} is set in the
      *     same cases
      */
     public record Event(

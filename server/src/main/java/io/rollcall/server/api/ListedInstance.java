@@ -45,7 +45,7 @@ public record ListedInstance(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<MaintenanceRuleDocument> maintenance) {
 
     /** The text that replaces the status of a skipped instance. */
-    public static final String SKIPPED = "held, gets no calls";
+    public static final String SKIPPED = "held and skipped (no traffic)";
 
     /**
      * A metadata entry that an operator has set. The weight has the name {@code rollcall.weight}.

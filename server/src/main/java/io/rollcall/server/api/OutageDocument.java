@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  *     same applies to {@code sharedZone}
  * @param alsoOnHost other applications of the namespace that have lost instances on {@code sharedHost}
  * @param story the summary in sentences, without single instances; empty if nothing is lost
+ * @param next what to do; null if nothing is lost
  * @param rememberedIn other namespaces and Nacos groups with events under this name; empty while the application has
  *     instances in this namespace
  * @param serviceNotes sentences about its Kubernetes Services, such as why one is left out
@@ -29,6 +30,7 @@ public record OutageDocument(
         @Nullable String sharedZone,
         List<String> alsoOnHost,
         List<String> story,
+        @Nullable String next,
         List<Place> rememberedIn,
         List<String> serviceNotes) {
 

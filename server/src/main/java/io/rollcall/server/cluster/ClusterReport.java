@@ -9,12 +9,14 @@ import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.replica.cluster.KnownNode;
 import io.rollcall.server.platform.discovery.SourceState;
 import io.rollcall.server.platform.tls.TlsReport;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +35,9 @@ public record ClusterReport(
         List<ConfigClient> configClients,
         List<RemoteReport> remotes) {
     private static final String NOT_TRIED = "this node has not called it yet";
+
+    /** A running node is heard each second, at least through another node. */
+    private static final Duration SILENT_AFTER = Duration.ofSeconds(5);
 
     public ClusterReport {
         sources = List.copyOf(sources);
@@ -113,12 +118,40 @@ public record ClusterReport(
         for (ClusterView.Peer peer : view.peers()) {
             String why = why(peer);
             if (why != null) {
-                String node = peer.node().map(NodeId::name).orElse(null);
+                String node = nameAt(peer).orElse(null);
                 missing.add(
                         new Missing(peer.address().address(), node, peer.link().name(), why, hint(peer)));
             }
         }
         return missing;
+    }
+
+    /** The node that has answered at an address, or else the only one that can be meant. */
+    public Optional<String> nameAt(ClusterView.Peer peer) {
+        List<String> suspects = suspects(peer);
+        return suspects.size() == 1 ? Optional.of(suspects.get(0)) : peer.node().map(NodeId::name);
+    }
+
+    /**
+     * Returns the nodes that may belong to an address at which none has answered. After a restart, this node knows a
+     * stopped node only from its records. A node that other nodes hear is running, so its address would be wrong.
+     */
+    private List<String> suspects(ClusterView.Peer peer) {
+        Predicate<ClusterView.Peer> isNameless =
+                each -> each.link() == Link.DOWN && each.node().isEmpty();
+        if (!isNameless.test(peer)) {
+            return List.of();
+        }
+        List<String> silent = view.nodes().stream()
+                .filter(node -> !node.id().equals(view.self()))
+                .filter(node -> node.sinceVouched()
+                        .filter(age -> age.compareTo(SILENT_AFTER) < 0)
+                        .isEmpty())
+                .map(node -> node.id().name())
+                .filter(name ->
+                        view.peers().stream().noneMatch(each -> each.name().equals(name)))
+                .toList();
+        return silent.size() == view.peers().stream().filter(isNameless).count() ? silent : List.of();
     }
 
     private static @Nullable String why(ClusterView.Peer peer) {
@@ -135,15 +168,15 @@ public record ClusterReport(
 
     private String hint(ClusterView.Peer peer) {
         String self = "node " + view.self().name();
-        String there = peer.node()
-                .map(node -> "node " + node.name())
+        String there = nameAt(peer)
+                .map(name -> "node " + name)
                 .orElse("the node at " + peer.address().address());
         if (peer.link() == Link.ONE_WAY) {
             return "the setting 'peers' of " + there + ", which must name " + self + ", and the firewall between them";
         }
         String setting = here(String.join(", ", entries(peer.address())));
         // If the peer has ever answered, its configured address is right.
-        boolean hasAnswered = peer.node().isPresent();
+        boolean hasAnswered = peer.node().isPresent() || !suspects(peer).isEmpty();
         return switch (peer.cause()) {
             case WRONG_SECRET -> "the setting 'cluster-secret-file' of both nodes: the files must be equal";
             case SAME_NAME -> "the setting 'name' of " + there + " and of the other process with that name";

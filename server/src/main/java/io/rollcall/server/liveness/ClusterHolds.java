@@ -10,6 +10,7 @@ import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.registry.RegistryCore;
+import io.rollcall.server.registry.holds.Holds;
 import io.rollcall.server.registry.holds.PortFindings;
 import io.rollcall.server.registry.holds.Skipping;
 import java.time.Duration;
@@ -173,9 +174,11 @@ public final class ClusterHolds {
     private synchronized void update() {
         Set<InstanceKey> arrivals = core.reader().skipping().skippedUntilUpdate();
         changed.addAll(tracker.update(loop.nanos()));
+        Holds before = core.reader().holds();
         core.reader()
                 .updateHolds(tracker.evidence(), skipping(), arrivals)
                 .forEach(key -> tracker.concludeWait(key, loop.nanos()));
+        core.states().holdsChanged(before, core.reader().holds());
     }
 
     private Skipping skipping() {

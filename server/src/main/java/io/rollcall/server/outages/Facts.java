@@ -121,8 +121,8 @@ record Facts(
         parts.add(listed() == 0 ? "no instance is left" : census.living() + " of " + listed() + " up");
         count(parts, unconfirmed, "in a stale copy of Kubernetes");
         count(parts, census.down(), "down");
-        count(parts, census.held() - census.skipped(), "held with calls");
-        count(parts, census.skipped(), "held without calls");
+        count(parts, census.held() - census.skipped(), "held (suspected dead)");
+        count(parts, census.skipped(), "held and skipped (no traffic)");
         count(parts, census.starting(), "starting");
         count(parts, census.drained(), "out of service");
         count(parts, past.flapping.size(), "flapping");
@@ -131,7 +131,7 @@ record Facts(
         } else if (census.living() == 0 && past.loss == Loss.DROP) {
             parts.add("this node has dropped its copy of the pods");
         } else {
-            count(parts, past.expired, "expired lately");
+            count(parts, past.expired, "expired in the last 10 min");
         }
         if (fallback != null) {
             parts.add("callers get the instances of " + fallback.name());

@@ -80,7 +80,7 @@ public final class Outages {
         if (own == Retirement.Result.RUNNING) {
             throw new ProblemException(
                     ProblemCode.NOT_RETIRED,
-                    name + " has a living instance; stop it first, or cancel it if its process has ended");
+                    name + " has a healthy instance; stop it first, or deregister it if its process has ended");
         }
         if (own == Retirement.Result.REQUIRED) {
             throw new ProblemException(

@@ -1,6 +1,7 @@
 package io.rollcall.server.registry;
 
 import io.rollcall.client.loop.Loop;
+import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.internal.Standing;
 import io.rollcall.client.settings.Settings;
 import io.rollcall.replication.record.DigestKey;
@@ -19,6 +20,7 @@ import io.rollcall.server.registry.history.LossLog;
 import io.rollcall.server.registry.history.PodHistory;
 import io.rollcall.server.registry.history.RegistrationSources;
 import io.rollcall.server.registry.history.ReplicaHistory;
+import io.rollcall.server.registry.history.StateHistory;
 import io.rollcall.server.registry.persistent.PersistentEntries;
 import io.rollcall.server.registry.pods.JoinedPods;
 import io.rollcall.server.registry.read.RegistryReader;
@@ -30,6 +32,7 @@ import io.rollcall.server.registry.watch.WatchSource;
 import io.rollcall.server.registry.watch.receipts.Receipts;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -50,6 +53,7 @@ public record RegistryCore(
         WatchSource source,
         WatchHub watches,
         JoinedPods pods,
+        StateHistory states,
         HeapBudget budget) {
 
     /**
@@ -135,14 +139,17 @@ public record RegistryCore(
                 config,
                 callers,
                 new Receipts(env.random));
-        return new RegistryCore(registry, replica, entries, publisher, views, reader, source, watches, pods, budget);
+        StateHistory states = new StateHistory(history, replica, registry::registered, mayBeRead);
+        return new RegistryCore(
+                registry, replica, entries, publisher, views, reader, source, watches, pods, states, budget);
     }
 
     /** Applies maintenance rules to all lists of the node before it returns. */
     public void applyRules(RuleCoverage covered, Set<RuleTarget> targets) {
-        entries.applyRules(covered);
-        replica.applyRules(covered);
+        Set<InstanceKey> changed = new LinkedHashSet<>(entries.applyRules(covered));
+        changed.addAll(replica.applyRules(covered));
         views.applyToFallbacks(targets);
+        states.maintenanceChanged(changed);
     }
 
     /** Sends a new standing to the watchers. Java clients leave a cut-off node, which must not evict them for that. */

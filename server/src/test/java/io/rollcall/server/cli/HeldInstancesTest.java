@@ -38,17 +38,18 @@ class HeldInstancesTest {
         loseHalf(40, "fallback=dev=public");
 
         for (String node : List.of("a", "b", "c")) {
-            assertThat(out(node, "ls").lines()).contains("SHOP 12 6 up, 6 held without calls");
+            assertThat(out(node, "ls").lines()).contains("SHOP 12 6 up, 6 held and skipped (no traffic)");
             assertThat(out(node, "ls --namespace dev"))
-                    .contains("SHOP 12 6 up, 6 held without calls; borrowed from public");
-            assertThat(out(node, "ls shop")).contains("dead-a0 held, gets no calls dead:80");
-            assertThat(out(node, "ls --host dead")).contains("dead:80 held, gets no calls");
-            assertThat(out(node, "maintenance on --host dead --dry-run")).contains("dead-a0 held, gets no calls");
-            assertThat(out(node, "get shop dead-a0")).contains("status held, gets no calls");
-            assertThat(out(node, "why shop")).contains("Instances: 12 listed (6 up, 6 held without calls).");
+                    .contains("SHOP 12 6 up, 6 held and skipped (no traffic); falls back to public");
+            assertThat(out(node, "ls shop")).contains("dead-a0 held and skipped (no traffic) dead:80");
+            assertThat(out(node, "ls --host dead")).contains("dead:80 held and skipped (no traffic)");
+            assertThat(out(node, "maintenance on --host dead --dry-run"))
+                    .contains("dead-a0 held and skipped (no traffic)");
+            assertThat(out(node, "get shop dead-a0")).contains("status held and skipped (no traffic)");
+            assertThat(out(node, "why shop")).contains("Instances: 12 listed (6 up, 6 held and skipped (no traffic)).");
             assertThat(out(node, "why shop dead-a0"))
-                    .startsWith("SHOP dead-a0 is held, gets no calls: it has not renewed")
-                    .doesNotContain("still gets calls", "still offer");
+                    .startsWith("SHOP dead-a0 is held and skipped (no traffic), because it has sent no heartbeat")
+                    .doesNotContain("still receives traffic", "still show");
             assertThat(fleet.cluster.node(node).json("/ns/dev/page.json").path("held"))
                     .hasSize(6);
             assertThat(fleet.cluster.node(node).json("/ns/other/page.json").path("held"))
@@ -62,14 +63,14 @@ class HeldInstancesTest {
 
         assertThat(out("a", "ls shop")).contains("dead-a0 up dead:80 26 s ago, held");
         assertThat(out("b", "ls shop")).contains("dead-a0 up dead:80 held by node a");
-        assertThat(out("b", "ls")).contains("6 up, 6 held with calls");
+        assertThat(out("b", "ls")).contains("6 up, 6 held (suspected dead)");
         assertThat(out("b", "get shop dead-a0")).contains("lease expired, and held by node a");
         assertThat(out("b", "why shop dead-a0"))
                 .contains(
-                        "is still listed, although it has not renewed at node a.",
+                        "is still listed, although it has sent no heartbeat to node a.",
                         "it is held by node a.",
-                        "It still gets calls. They stop once it has been held for 10 s",
-                        "Its application has 6 of 12 up, 6 held with calls.");
+                        "It still receives traffic. That stops once it has been held for 10 s",
+                        "Its application has 6 of 12 up, 6 held (suspected dead).");
         assertThat(out("b", "cancel shop dead-a0").lines()).containsExactly("SHOP dead-a0 is removed.");
     }
 
@@ -81,10 +82,10 @@ class HeldInstancesTest {
         String c = fleet.cluster.node("c").url();
 
         assertThat(out("c", "why shop dead-a0"))
-                .contains("It still gets calls, because self-preservation.skip-held is false.");
+                .contains("It still receives traffic, because self-preservation.skip-held is false.");
         assertThat(CommandRun.onClock(() -> 0, pause -> {}, "doctor", "--at", a + "," + c)
                         .out())
-                .contains("have no lasting difference", "6 of 12 up, 6 held without calls");
+                .contains("have no lasting difference", "6 of 12 up, 6 held and skipped (no traffic)");
         CommandRun.of(List.of("diff", a, c)).expect(0);
     }
 
@@ -95,7 +96,7 @@ class HeldInstancesTest {
         fleet.pass(60);
 
         assertThat(out("a", "why shop dead-a0"))
-                .contains("It still gets calls, because this node is cut off from most nodes.");
+                .contains("It still receives traffic, because this node is cut off from most nodes.");
     }
 
     @Test
@@ -105,7 +106,7 @@ class HeldInstancesTest {
             loseHalf(40);
 
             assertThat(out("c", "why shop dead-a0"))
-                    .contains("is held, gets no calls", "Eureka's lists still offer it as UP");
+                    .contains("is held and skipped (no traffic)", "Eureka's lists still show it as UP");
         }
     }
 
@@ -118,9 +119,10 @@ class HeldInstancesTest {
         fleet.pass(2);
         fleet.cluster.isolate(fleet.cluster.member("c"));
         fleet.pass(40);
-        String finding = "node a holds 1 instance without renewals: the renewals may go to a silent node,";
+        String finding = "node a holds 1 instance without heartbeats: the heartbeats may go to a silent node,";
 
-        assertThat(out("a", "why shop dead-a0")).contains("It is still listed: the renewals may go to a silent node,");
+        assertThat(out("a", "why shop dead-a0"))
+                .contains("It is still listed: the heartbeats may go to a silent node,");
         assertThat(out("a", "cluster")).contains(finding);
         assertThat(fleet.cluster.node("b").get("/page/nodes").text()).contains(finding);
     }

@@ -50,7 +50,7 @@ class NamespaceOptionTest {
                 .doesNotContain("s-2");
         assertThat(run("override shop s-1 down --namespace DEV").out()).contains("SHOP s-1 is down now");
         assertThat(run("why shop s-1 --namespace dev").out())
-                .startsWith("SHOP s-1 gets no calls")
+                .startsWith("SHOP s-1 receives no traffic")
                 .containsPattern("rollcall override .*--namespace dev");
         assertThat(run("override shop s-1 none --namespace dev").out()).contains("SHOP s-1 is up");
         assertThat(run("drain shop s-1 --namespace dev").out()).contains("SHOP s-1 is out of service");

@@ -95,7 +95,7 @@ class DeparturesTest {
         assertDeparture("CANCELLED", "EXPIRED", true);
         assertThat(log.lines())
                 .containsExactlyInAnyOrder(
-                        LOST + "was disconnected and removed", LOST + "expired, because it did not renew in time");
+                        LOST + "was disconnected and removed", LOST + "expired, because it sent no heartbeat in time");
     }
 
     @Test
@@ -110,8 +110,8 @@ class DeparturesTest {
         assertDeparture("EXPIRED", "EXPIRED", false);
         assertThat(log.lines())
                 .containsExactlyInAnyOrder(
-                        LOST + "expired, because it had not renewed for 90 s (no failure)",
-                        LOST + "expired, because it did not renew in time (no failure)");
+                        LOST + "expired, because it had sent no heartbeat for 90 s (no failure)",
+                        LOST + "expired, because it sent no heartbeat in time (no failure)");
     }
 
     @Test
@@ -207,7 +207,7 @@ class DeparturesTest {
             assertThat(node.json("/api/v1/applications/ORDERS/outage").findParents("cause"))
                     .filteredOn(lost -> lost.path("cause").asText().equals("HELD"))
                     .extracting(lost -> lost.path("says").asText())
-                    .containsOnly("has stopped renewing: held, gets no calls");
+                    .containsOnly("has sent no heartbeat within its lease. It is held and skipped (no traffic)");
         }
     }
 }

@@ -122,7 +122,7 @@ class OutageRulesTest {
         restartWith("outages.required=*");
         CommandRun.at(node, "retire", "orders").expectFailure(1, "check the name");
         InstanceKey key = scene.run("1", UP);
-        CommandRun.at(node, "retire", "orders").expectFailure(1, "has a living instance");
+        CommandRun.at(node, "retire", "orders").expectFailure(1, "has a healthy instance");
         node.cancel(key);
         assertThat(CommandRun.at(node, "why", "orders").out())
                 .contains("and it is required", "rollcall retire ORDERS", "If outages.required has its name, remove");

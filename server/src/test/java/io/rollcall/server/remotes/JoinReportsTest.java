@@ -51,7 +51,7 @@ class JoinReportsTest {
         assertThat(CommandRun.at(node, "ls").out()).contains("2 up; 1 from old");
         assertThat(CommandRun.at(node, "ls", "orders").out())
                 .containsPattern("FROM\\Ra-old .* old\\Rb-own .* public\\R")
-                .doesNotContain("borrowed");
+                .doesNotContain("falls back", "from the fallback");
         assertThat(CommandRun.at(node, "why", "orders").out())
                 .contains(
                         "Callers get joined instances: 1 from old.",
@@ -85,7 +85,7 @@ class JoinReportsTest {
     @Test
     void a_crash_of_all_own_instances_only_degrades_the_application() {
         node.register(Backends.at("ORDERS", "b-own", "10.0.0.1", 80).withLease(new LeaseTerms(1, 3)));
-        assertThat(verdictAfter(10)).isEqualTo("DEGRADED: 1 of 1 up, 1 expired lately");
+        assertThat(verdictAfter(10)).isEqualTo("DEGRADED: 1 of 1 up, 1 expired in the last 10 min");
     }
 
     @Test

@@ -43,12 +43,12 @@ class RegionCommandsTest {
             east.register("ORDERS", "in-east");
 
             assertThat(CommandRun.at(east, "ls").out())
-                    .containsPattern("SHOP +1 +1 up; borrowed from west")
-                    .containsOnlyOnce("borrowed");
-            assertThat(CommandRun.at(east, "ls", "shop").out()).contains("borrowed from west");
+                    .containsPattern("SHOP +1 +1 up; falls back to west")
+                    .containsOnlyOnce("falls back");
+            assertThat(CommandRun.at(east, "ls", "shop").out()).contains("from the fallback west");
             assertThat(CommandRun.at(east, "ls", "--namespace", "west", "shop").out())
                     .contains("in-west")
-                    .doesNotContain("borrowed");
+                    .doesNotContain("fallback");
             assertThat(CommandRun.at(east, "cluster").out()).containsPattern("west +1 .* ago +watched +" + west.url());
             assertThat(east.get("/metrics").text())
                     .contains("registry_remote_heap_used_bytes{remote=\"west\"} " + east.budget.used(Share.COPIES));

@@ -13,6 +13,7 @@ import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.RecordWriter;
 import io.rollcall.replication.replica.state.RegistryFullException;
 import io.rollcall.replication.replica.state.ReplicaState;
+import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import java.time.Duration;
 
@@ -39,6 +40,7 @@ public record EurekaReconciliation(
         } catch (RegistryFullException | InvalidInstanceException refused) {
             return false;
         }
+        state.events().counted(ReplicationCounter.FORWARD_NEWER, key);
         InstanceStatus claimed = theirs.registration().overriddenStatus();
         if (claimed != InstanceStatus.UNKNOWN && claimed != state.table().overrideStatus(key)) {
             writer.writeOverride(key, claimed);

@@ -41,7 +41,7 @@ public final class InstanceEvents implements RecordTable.Observer, ValueTable.Li
         }
     }
 
-    void counted(ReplicationCounter event, InstanceKey key) {
+    public void counted(ReplicationCounter event, InstanceKey key) {
         listeners.forEach(each -> each.counted(event, key));
     }
 

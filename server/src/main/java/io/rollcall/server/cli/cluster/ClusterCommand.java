@@ -43,7 +43,9 @@ public final class ClusterCommand extends NodeCommand {
         console.out().println();
         nodes(cluster).print(console.out());
         if (cluster.nodes().size() > 1) {
-            console.out().println("An instance renews at one node, its home. The other nodes list a copy of it.");
+            console.out()
+                    .println(
+                            "An instance sends its heartbeats to one node, its home. The other nodes list a copy of it.");
         }
         if (!cluster.peers().isEmpty()) {
             console.out().println();

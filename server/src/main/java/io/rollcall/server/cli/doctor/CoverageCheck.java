@@ -22,8 +22,8 @@ record CoverageCheck(List<RunningNode> nodes) implements Check {
                         note(
                                 node,
                                 PortCoverage.UNREACHED,
-                                "the registered port has accepted no connect",
-                                "See whether they still run. If they do, let the node through the firewall, or stop the connects with the metadata rollcall.check=none or with 'health.ephemeral: false'."),
+                                "the registered port has accepted no probe",
+                                "See whether they still run. If they do, let the node through the firewall, or stop the probes with the metadata rollcall.check=none or with 'health.ephemeral: false'."),
                         note(
                                 node,
                                 PortCoverage.NO_ADDRESS,

@@ -119,7 +119,7 @@ record ApplicationTable(NodeClient node, OverviewDocument overview, List<Verdict
             joined.remove(node.namespace().name());
             text += "; " + Borrowed.counts(joined);
         } else if (application.origin() != null) {
-            text += "; borrowed from " + application.origin();
+            text += "; falls back to " + application.origin();
         }
         return new Counts(Integer.toString(counts.total()), text);
     }

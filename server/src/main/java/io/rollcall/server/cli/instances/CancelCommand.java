@@ -26,7 +26,8 @@ public final class CancelCommand extends InstanceCommand {
         if (before.isRenewed()) {
             String client = before.vouchedBy().isPresent()
                     ? "If its client runs, it"
-                    : "Its client renewed " + Words.time(before.listed().sinceRenewal()) + " ago, so it";
+                    : "Its client sent a heartbeat "
+                            + Words.time(before.listed().sinceRenewal()) + " ago, so it";
             console.out()
                     .println(client + " will come back within " + Words.time(before.renewalInterval())
                             + " unless you stop it.");

@@ -68,7 +68,7 @@ public final class GetCommand extends InstanceCommand {
 
     private static String lease(InstanceFacts facts) {
         if (facts.listed().isPersistent()) {
-            return "none: a persistent entry stays until it is cancelled";
+            return "none: a persistent entry stays until it is deregistered";
         }
         if (!facts.listed().hasLease()) {
             return "kept by a remote";
@@ -86,10 +86,10 @@ public final class GetCommand extends InstanceCommand {
                     : "kept by node " + facts.vouchedBy().get() + ", which listed it "
                             + Words.time(facts.listed().sinceRenewal()) + " ago";
         }
-        String renewed = "renewed " + Words.time(facts.listed().sinceRenewal()) + " ago, ";
+        String renewed = "last heartbeat " + Words.time(facts.listed().sinceRenewal()) + " ago, ";
         return renewed
                 + (facts.listed().held()
                         ? "expired, and held by self-preservation"
-                        : "ends in " + Words.time(facts.listed().leaseLeft()));
+                        : "expires in " + Words.time(facts.listed().leaseLeft()));
     }
 }

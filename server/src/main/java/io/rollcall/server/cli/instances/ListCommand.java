@@ -175,7 +175,7 @@ public final class ListCommand extends NodeCommand {
         }
         if (origins.size() == 1 && !origins.contains(node.namespace().name())) {
             boolean arePods = instances.stream().allMatch(instance -> Origin.isPod(instance.metadata()));
-            out.println("These instances are " + (arePods ? "pods of the Kubernetes remote " : "borrowed from ")
+            out.println("These instances are " + (arePods ? "pods of the Kubernetes remote " : "from the fallback ")
                     + origins.get(0) + ".");
         }
     }

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 
 /** Counts each instance of an application once, in the groups and words of the web page. */
 public final class StateCounts {
-    static final String HELD = "held with calls";
-    static final String SKIPPED = "held without calls";
+    static final String HELD = "held (suspected dead)";
+    static final String SKIPPED = "held and skipped (no traffic)";
     static final String REMEMBERED = "remembered";
     static final String UNCHECKED = "with a check that cannot run";
 

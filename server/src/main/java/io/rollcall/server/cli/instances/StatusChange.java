@@ -31,7 +31,7 @@ record StatusChange(NodeOptions at, JsonOption json) {
     /** The weight 0 or a failed health check can keep an instance from the status that it reports. */
     String withoutOverride(InstanceClient instance, InstanceDocument now) {
         if (now.status().equals(UNKNOWN)) {
-            return " until its next renewal.";
+            return " until its next heartbeat.";
         }
         if (now.holdReason() != null) {
             return ", but it is held and seems dead. To see the cause: " + at.suggest("why", instance);

@@ -82,7 +82,6 @@ record ApplicationReport(
             story.addAll(Borrowed.story(node.namespace().stored(app), origin, WhyCommand.ranking(node, app), cluster));
 
             List<OutageDocument.Lost> lost = outage == null ? List.of() : outage.lost();
-            // The history of an application omits crashes, but the report names them among the lost instances.
             if (history == null || lost.isEmpty()) {
                 story.addAll(InstanceStory.ofMemory(history, now));
             }

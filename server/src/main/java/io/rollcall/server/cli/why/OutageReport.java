@@ -92,6 +92,9 @@ record OutageReport(
                 lines.add("- and " + (outage.lostCount() - MOST_PRINTED) + " more");
             }
         }
+        if (outage != null && outage.next() != null) {
+            lines.add("Next: " + outage.next());
+        }
         if (verdict != null && List.of("UNAVAILABLE", "STOPPED").contains(verdict.verdict())) {
             lines.add("If it need not run any more: rollcall retire " + Words.argument(app)
                     + (namespace.isPublic() ? "" : " --namespace " + namespace));

@@ -82,7 +82,7 @@ public final class AddressFindings {
         return Finding.note(
                 "Node " + node.node() + " lists " + Sentences.instances(node.outsideCount())
                         + " that its setting 'addresses.allow' does not permit: " + some(names, node.outsideCount()),
-                "Such an instance stays while it renews, but cannot come back after a stop. Correct the setting, or remove"
+                "Such an instance stays while it sends heartbeats, but cannot come back after a stop. Correct the setting, or remove"
                         + " the instance: rollcall cancel APP ID");
     }
 

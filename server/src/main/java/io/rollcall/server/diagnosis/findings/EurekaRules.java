@@ -55,7 +55,7 @@ final class EurekaRules {
                 .filter(copied -> copied > 0)
                 .max(Integer::compare)
                 .map(copied -> Finding.note(
-                        "Node " + node + " gets no renewals for " + copied
+                        "Node " + node + " gets no heartbeats for " + copied
                                 + " of the instances of the Eureka servers, so it polls their lists.",
                         "Add the node to the defaultZone of each Eureka server."
                                 + " If it is there, read that server's log."));

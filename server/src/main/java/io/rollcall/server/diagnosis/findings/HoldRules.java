@@ -28,7 +28,7 @@ public final class HoldRules {
 
     public static Finding selfPreservation(String node, int held, String reason) {
         return Finding.problem(
-                ended("Self-preservation at node " + node + " holds " + instances(held) + " without renewals: "
+                ended("Self-preservation at node " + node + " holds " + instances(held) + " without heartbeats: "
                         + reason),
                 advice("the network of their clients"));
     }

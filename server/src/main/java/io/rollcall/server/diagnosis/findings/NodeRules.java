@@ -163,7 +163,7 @@ public final class NodeRules {
                 .map(node -> Finding.note(
                         "Node " + cluster.node() + " hides " + instances(node.hidden()) + " of node " + node.name()
                                 + ", from which it hears nothing.",
-                        "An instance is listed again when it renews at any node."))
+                        "An instance is listed again when it sends a heartbeat to any node."))
                 .toList();
     }
 

@@ -79,7 +79,7 @@ public final class AddressStory {
         if (Borrowed.origin(facts.listed()).isEmpty()) {
             origin().ifPresent(lines::add);
             violation.ifPresent(
-                    why -> lines.add("It stays while it renews, but could not register anew: " + why + "."));
+                    why -> lines.add("It stays while it sends heartbeats, but could not register anew: " + why + "."));
             if (!diagnosis.next().endsWith(advice())) {
                 lines.add("If calls fail, " + advice());
             }

@@ -73,24 +73,25 @@ public final class Borrowed {
 
     private static List<String> story(Ranking ranking) {
         if (ranking.excepted()) {
-            return List.of("The setting 'fallback-except' matches the application, so it is never borrowed.");
+            return List.of("The setting 'fallback-except' matches the application, so it never falls back.");
         }
         List<String> story = new ArrayList<>(List.of(rank(ranking)));
         if (ranking.persistentExcepted()) {
             story.add(
-                    "The setting 'fallback-except-persistent' applies: no persistent entry is borrowed, and an application"
+                    "The setting 'fallback-except-persistent' applies: no persistent entry comes from a fallback, and an application"
                             + " with an own one does not fail over.");
         }
         if (ranking.held() > 0) {
             story.add("Own instances that do not count as up, because they are held: " + ranking.held() + ".");
         }
         if (ranking.drainedHere() > 0) {
-            story.add("Instances that are not borrowed, because their address and port is drained here: "
+            story.add("Instances of a fallback that are left out, because their address and port is drained here: "
                     + ranking.drainedHere() + ".");
         }
         if (ranking.servedHere() > 0) {
-            story.add("Instances that are not borrowed, because an own instance serves their name or virtual address: "
-                    + ranking.servedHere() + ".");
+            story.add(
+                    "Instances of a fallback that are left out, because an own instance serves their name or virtual address: "
+                            + ranking.servedHere() + ".");
         }
         return story;
     }

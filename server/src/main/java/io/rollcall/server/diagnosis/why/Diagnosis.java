@@ -9,6 +9,7 @@ import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.registry.compose.Origin;
 import io.rollcall.server.registry.health.CheckState.Standing;
+import io.rollcall.server.registry.history.EventType;
 import io.rollcall.server.registry.history.PodHistory;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,6 +28,9 @@ import java.util.stream.Collectors;
 public record Diagnosis(String cause, String next) {
     private static final String PROCESS_STOPPED =
             "See whether its process runs and reaches the registry. It is listed again when it registers.";
+
+    static final String NODE_GONE =
+            "Give each client the URLs of several nodes. See which node is gone: rollcall cluster";
 
     /** The events that may decide the status of a listed instance. */
     private static final Set<String> STATUS_EVENTS =
@@ -78,15 +82,16 @@ public record Diagnosis(String cause, String next) {
         Optional<String> hidden = Optional.ofNullable(facts.document().hiddenBy())
                 .map(origin -> "is hidden, and callers get the instances of " + Words.printable(origin) + " instead");
         if (facts.listed().held()) {
-            String state =
-                    facts.listed().skipped() ? "is " + ListedInstance.SKIPPED + ":" : "is still listed, although";
+            String state = facts.listed().skipped()
+                    ? "is " + ListedInstance.SKIPPED + ", because"
+                    : "is still listed, although";
             // Only the home knows the time of the last renewal.
             String detail = facts.vouchedBy()
-                    .map(home -> "at node " + home)
+                    .map(home -> "to node " + home)
                     .orElse("for " + Words.time(facts.listed().sinceRenewal()));
             return new Diagnosis(
                     hidden.map(words -> words + ", because").orElse(state) + " it "
-                            + HoldWords.of(facts.listed()).orElse("has not renewed " + detail),
+                            + HoldWords.of(facts.listed()).orElse("has sent no heartbeat " + detail),
                     "See whether its process runs. If it does not: rollcall cancel" + command);
         }
         String own = Words.words(facts.document().stated());
@@ -97,7 +102,7 @@ public record Diagnosis(String cause, String next) {
                 .orElse(
                         facts.getsCalls()
                                 ? "is listed, and callers see it as up"
-                                : "gets no calls from most clients, because it is " + status);
+                                : "receives no traffic from most clients, because it is " + status);
         Optional<String> origin = Borrowed.origin(facts.listed());
         if (origin.isPresent()) {
             return new Diagnosis(
@@ -136,7 +141,7 @@ public record Diagnosis(String cause, String next) {
         if (facts.listed().remembered()) {
             return new Diagnosis(
                     seen + remembered,
-                    "A client that runs registers again with its next renewal. If it does not run: rollcall cancel"
+                    "A client that runs registers again with its next heartbeat. If it does not run: rollcall cancel"
                             + command);
         }
         if (facts.checkCannotRun()) {
@@ -174,8 +179,8 @@ public record Diagnosis(String cause, String next) {
                 .map(event -> new Diagnosis(
                         seen + ". It registered as " + wanted + " " + ago(event, now)
                                 + ", but by Eureka's rule a new registration does not switch between up and out of service",
-                        "Cancel the instance before it registers, or set its status: rollcall override" + command + " "
-                                + wanted.replace(' ', '-')));
+                        "Deregister the instance before it registers, or set its status: rollcall override" + command
+                                + " " + wanted.replace(' ', '-')));
     }
 
     /** Nacos has no status out of service. The registry gives it to instances that are to get no traffic. */
@@ -223,9 +228,12 @@ public record Diagnosis(String cause, String next) {
             return new Diagnosis(
                     "is not registered, and no node remembers it", "Check the name: " + Words.ended(node.unknown()));
         }
-        // A node that has not yet learned of a removal still accepts an operator's changes.
+        // A node that has not yet learned of a removal still accepts an operator's changes, and may hold the instance.
         PastEvent last = past.stream()
-                .reduce((known, later) -> OPERATOR_EVENTS.contains(later.event()) ? known : later)
+                .reduce((known, later) ->
+                        OPERATOR_EVENTS.contains(later.event()) || EventType.isSeenByEachNode(later.event())
+                                ? known
+                                : later)
                 .orElseThrow();
         if (PodHistory.isOfPod(last.says())) {
             return new Diagnosis(
@@ -235,14 +243,13 @@ public record Diagnosis(String cause, String next) {
         String next =
                 switch (last.event()) {
                     case "CANCELLED" ->
-                        "Clients cancel their instance when they stop. It is listed again when its client registers.";
+                        "Clients deregister their instance when they stop. It is listed again when its client registers.";
                     case "REFUSED" -> afterRefusal(last.limit(), Namespace.of(key));
                     case "ADDRESS_REFUSED" ->
                         "Give its client an address in these networks, with eureka.instance.ip-address and"
                                 + " prefer-ip-address, or spring.cloud.nacos.discovery.ip. If the address is right, add its"
                                 + " network to addresses.allow at every node.";
-                    case "HIDDEN", "ORPHANED" ->
-                        "See which node is gone: rollcall cluster. Give its client the URLs of several nodes.";
+                    case "HIDDEN", "ORPHANED" -> NODE_GONE;
                     default -> PROCESS_STOPPED;
                 };
         // Stages often use the same ids, so what happened here comes first.

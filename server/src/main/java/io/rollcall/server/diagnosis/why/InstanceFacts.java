@@ -65,7 +65,7 @@ public record InstanceFacts(InstanceDocument document, ListedInstance listed) {
 
     /** Says why the node lists a remembered instance, and for how long. */
     public String whyRemembered() {
-        return "remembered from before the node's restart. Its client has not returned, and its lease ends in "
+        return "remembered from before the node's restart. Its client has not returned, and its lease expires in "
                 + Words.time(listed.leaseLeft());
     }
 

@@ -40,7 +40,7 @@ public final class InstanceStory {
             return List.of("It was " + registered + " in " + origin.get() + ", and can be changed only there.");
         }
         if (facts.listed().isPersistent()) {
-            story.add("It is a persistent entry, " + registered + ". It stays until it is cancelled.");
+            story.add("It is a persistent entry, " + registered + ". It stays until it is deregistered.");
             facts.check()
                     .ifPresent(says ->
                             story.add((facts.checkCannotRun() ? "Its health check " : "Health check: ") + says + "."));
@@ -51,15 +51,15 @@ public final class InstanceStory {
                     .map(words -> "It " + words + ".")
                     .orElseGet(() -> ofHeld(key, facts, protection)));
             if (facts.listed().skipped()) {
-                story.add("Callers get it as UNKNOWN until it renews or registers.");
+                story.add("Callers get it as UNKNOWN until it sends a heartbeat or registers.");
             }
             Optional.ofNullable(facts.document().stillOffered()).ifPresent(story::add);
         } else if (facts.vouchedBy().isPresent()) {
             story.add("It was " + registered + ". Node " + facts.vouchedBy().get() + " keeps its lease, and listed it "
                     + Words.time(facts.listed().sinceRenewal()) + " ago.");
         } else {
-            story.add("It was " + registered + " and renewed "
-                    + Words.time(facts.listed().sinceRenewal()) + " ago. Without another renewal, it expires in "
+            story.add("It was " + registered + ", and sent a heartbeat "
+                    + Words.time(facts.listed().sinceRenewal()) + " ago. Without another one, it expires in "
                     + Words.time(facts.listed().leaseLeft()) + ".");
         }
         if (facts.isFromNacos()) {
@@ -69,7 +69,7 @@ public final class InstanceStory {
                             : " The lease is renewed by the client's beats, or while its gRPC connection is open."));
         }
         if (facts.listed().onlyThroughEureka()) {
-            story.add("It renews at a Eureka server, which passes the renewals on.");
+            story.add("It sends its heartbeats to a Eureka server, which passes them on.");
         }
         return story;
     }
@@ -88,7 +88,7 @@ public final class InstanceStory {
         }
         String otherwise =
                 protection.held().contains(name) ? HoldWords.SILENT_ROUTE : "self-preservation held it a moment ago";
-        return "It has not renewed for " + Words.time(facts.listed().sinceRenewal()) + ", and its " + kept
+        return "It has sent no heartbeat for " + Words.time(facts.listed().sinceRenewal()) + ", and its " + kept
                 + silence.orElse(Objects.toString(protection.reason(), otherwise)) + ".";
     }
 

@@ -39,12 +39,28 @@ public record Outage(
                 zone,
                 neighbors.stream().limit(MOST_LISTED).toList(),
                 lost.isEmpty() ? List.of() : story(now),
+                lost.isEmpty() ? null : Words.printable(next()),
                 rememberedIn,
                 serviceNotes.limit(MOST_LISTED).toList());
     }
 
     private Optional<Instant> since() {
         return lost.stream().flatMap(each -> Stream.ofNullable(each.since())).findFirst();
+    }
+
+    /** Advises on the last loss, which has the newest cause. */
+    private String next() {
+        String onHost = host == null ? "" : "See whether host " + host + " runs. ";
+        return switch (lost.get(lost.size() - 1).cause()) {
+            case "HELD" ->
+                onHost + "Start each process that has ended. A held instance recovers at its next heartbeat.";
+            case "DOWN", "UNKNOWN", "STARTING" -> "See what the health check of each lost instance reports.";
+            case "OUT_OF_SERVICE" -> "If the work is done, end the maintenance or the drain.";
+            case "CANCELLED" -> "Clients deregister when they stop. Start the instances again.";
+            case "HIDDEN", "ORPHANED" -> Diagnosis.NODE_GONE;
+            default ->
+                onHost + "Start each process that has ended. If one still runs, see whether it reaches the registry.";
+        };
     }
 
     private List<String> story(Instant now) {

@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Finds an application's outage in the lists and the history of this node. Serves one request. */
 public final class OutageSearch {
@@ -100,7 +99,7 @@ public final class OutageSearch {
         for (LiveInstance each : roster.instances().toList()) {
             listed.add(each.key());
             if (holds.contains(each.key())) {
-                lost.add(LostInstance.held(each, holds, lastRenewal(each)));
+                lost.add(LostInstance.held(each, holds, registry.history().of(each.key())));
             } else if (holds.liveness(each).isLiving()) {
                 living.add(each);
             } else {
@@ -158,11 +157,6 @@ public final class OutageSearch {
                 .map(each -> Objects.requireNonNullElse(each.changedAt(), now))
                 .max(Comparator.naturalOrder())
                 .orElse(now);
-    }
-
-    /** Returns null unless this node is the instance's home, because only the home knows the last renewal. */
-    private @Nullable Instant lastRenewal(LiveInstance held) {
-        return held.lease().isHome() ? now.minus(registry.leases().sinceRenewal(held.lease())) : null;
     }
 
     /** Returns the other applications whose instances on this host were lost at about the same time, or are held. */

@@ -3,11 +3,14 @@ package io.rollcall.server.diagnosis.why;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.rollcall.server.api.HistoryDocument;
 import io.rollcall.server.platform.logging.Words;
+import io.rollcall.server.registry.history.EventType;
 import io.rollcall.server.registry.history.PodHistory;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param says what happened, as the end of a sentence about the instance
  * @param by who caused it; empty if the registry did, or if the client may not see it
  * @param limit the cause of a refusal; empty if the node does not name one
- * @param address the IP address and port, if the instance left or changed its status
+ * @param address the IP address and port, unless the event is an ordinary registration or a conflict; likewise {@code host}
  */
 public record PastEvent(
         String id,
@@ -36,9 +39,10 @@ public record PastEvent(
         Optional<String> by,
         int times,
         String limit,
-        @Nullable String address) {
+        @Nullable String address,
+        @Nullable String host) {
 
-    /** Two nodes that poll Kubernetes usually see a change within this time. */
+    /** Two nodes usually see the same change within this time, even if they poll Kubernetes for it. */
     private static final Duration POLL_SKEW = Duration.ofSeconds(30);
 
     private static PastEvent read(HistoryDocument.Event event) {
@@ -51,37 +55,50 @@ public record PastEvent(
                 Optional.ofNullable(event.by()).map(Words::printable),
                 event.times(),
                 Objects.toString(event.limit(), ""),
-                event.address());
+                event.address(),
+                event.host());
     }
 
     /**
      * Merges what several nodes remember, in the order of time. Of a write that all of them learned, the node that made it
-     * knows the author and the exact time. Each node records a change of a pod itself, and one of these events stays.
+     * knows the author and the exact time. Each node records holds, maintenance and changes of pods itself, and the
+     * earliest of these events stays.
      */
     public static List<PastEvent> merged(Stream<? extends @Nullable HistoryDocument> histories) {
         Map<String, PastEvent> events = new LinkedHashMap<>();
-        for (HistoryDocument history : histories.filter(Objects::nonNull).toList()) {
+        // Sorted, so that the result is the same whichever node merges.
+        for (HistoryDocument history : histories
+                .filter(Objects::nonNull)
+                .map(HistoryDocument.class::cast)
+                .sorted(Comparator.comparing(HistoryDocument::node))
+                .toList()) {
             String node = history.node();
             for (HistoryDocument.Event each : history.events()) {
                 PastEvent event = read(each);
-                if (PodHistory.isOfPod(event.says) && events.values().stream().anyMatch(event::isSameAtOtherNode)) {
-                    continue;
-                }
                 String write = Objects.toString(each.write(), node + " " + events.size());
                 boolean isAuthority = event.by.isPresent() || each.node().equals(node);
                 events.merge(write, event, (known, other) -> isAuthority && known.by.isEmpty() ? other : known);
             }
         }
-        return events.values().stream()
+        Map<List<String>, PastEvent> kept = new HashMap<>();
+        List<PastEvent> merged = new ArrayList<>();
+        for (PastEvent event : events.values().stream()
                 .sorted(Comparator.comparing(PastEvent::at))
-                .toList();
+                .toList()) {
+            List<String> change = List.of(event.id, event.says);
+            if (!event.repeats(kept.get(change))) {
+                kept.put(change, event);
+                merged.add(event);
+            }
+        }
+        return merged;
     }
 
-    private boolean isSameAtOtherNode(PastEvent other) {
-        return id.equals(other.id)
-                && says.equals(other.says)
-                && !node.equals(other.node)
-                && Duration.between(at, other.at).abs().compareTo(POLL_SKEW) <= 0;
+    private boolean repeats(@Nullable PastEvent earlier) {
+        return earlier != null
+                && (EventType.isSeenByEachNode(event) || PodHistory.isOfPod(says))
+                && !node.equals(earlier.node)
+                && Duration.between(earlier.at, at).compareTo(POLL_SKEW) <= 0;
     }
 
     /** Returns the end of a sentence about the instance, with the author. */

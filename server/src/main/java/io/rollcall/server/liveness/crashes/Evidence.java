@@ -320,9 +320,9 @@ final class Evidence {
 
     private String occasion(Attempt attempt) {
         if (attempt.isClosed && (attempt.isLate || isCloseTelling())) {
-            return attempt.isLate ? "closed its connection and missed a renewal" : "closed its connection";
+            return attempt.isLate ? "closed its connection and missed a heartbeat" : "closed its connection";
         }
-        return attempt.isLate ? "missed a renewal" : hasBroken ? "lost its connection" : "failed two probes";
+        return attempt.isLate ? "missed a heartbeat" : hasBroken ? "lost its connection" : "failed two probes";
     }
 
     /** Whether its port should accept, so that it can be a witness. */

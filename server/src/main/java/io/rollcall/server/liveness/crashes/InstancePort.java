@@ -48,7 +48,7 @@ record InstancePort(InetAddress address, int port) {
 
     /** Says what a connect has found, as the end of a sentence about the instance. */
     String describe(PortConnector.Result result) {
-        return "a connect to " + this
+        return "a probe of " + this
                 + switch (result) {
                     case ACCEPTED -> " succeeded";
                     case REFUSED -> " was refused";

@@ -182,7 +182,8 @@ final class RememberedPorts {
         if (each.triesLeft == 0) {
             history.accept(
                     each.row.key(),
-                    "has not renewed since the restart; " + each.row.target().describe(result));
+                    "has sent no heartbeat since the restart; "
+                            + each.row.target().describe(result));
         }
     }
 

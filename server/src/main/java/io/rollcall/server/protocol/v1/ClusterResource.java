@@ -195,7 +195,7 @@ public record ClusterResource(NodeContext node) {
     private static ClusterDocument.Peer peer(ClusterView.Peer peer, ClusterReport report) {
         return new ClusterDocument.Peer(
                 peer.address().address(),
-                peer.node().map(NodeId::name).orElse(null),
+                report.nameAt(peer).orElse(null),
                 peer.release().orElse(null),
                 peer.link().name(),
                 textOrNull(peer.detail()),

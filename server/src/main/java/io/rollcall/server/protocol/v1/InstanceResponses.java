@@ -99,22 +99,22 @@ public final class InstanceResponses {
         if (liveness == Liveness.SKIPPED) {
             return Namespace.PUBLIC.contains(stored.key())
                             && !node.config().get(Keys.EUREKA_PEERS).isEmpty()
-                    ? "Eureka's lists still offer it as UP, because a starting server of eureka-peers stores them."
+                    ? "Eureka's lists still show it as UP, because a starting server of eureka-peers stores them."
                     : null;
         }
         if (!node.config().get(Keys.SKIP_HELD)) {
-            return "It still gets calls, because self-preservation.skip-held is false.";
+            return "It still receives traffic, because self-preservation.skip-held is false.";
         }
         HoldReason reason = reader.holds().reason(stored.key()).orElse(HoldReason.EXPIRED);
         if (reason == HoldReason.REOPENED) {
-            return "It gets calls, because its port accepts again and no other instance can take them.";
+            return "It receives traffic, because its port accepts again and no other instance can take it.";
         }
         if (node.standing().isCutOff()) {
-            return "It still gets calls, because this node is cut off from most nodes.";
+            return "It still receives traffic, because this node is cut off from most nodes.";
         }
-        return "It still gets calls. They stop once it has been held for "
+        return "It still receives traffic. That stops once it has been held for "
                 + Words.time(reader.skipping().waitBeforeSkip(reason, stored))
-                + " while at least half of the instances with its version and virtual addresses renew."
+                + " while at least half of the instances with its version and virtual addresses send heartbeats."
                 + node.outages()
                         .verdicts()
                         .of(StoredName.of(stored.key()))

@@ -46,7 +46,8 @@ public record EntryHistory(InstanceHistory history) {
         InstanceStatus old = before.encoded().status();
         InstanceStatus now = after.encoded().status();
         if (old == now) {
-            add(change, EventType.CHANGED, "was registered again with other data", null);
+            String changes = RegistrationChanges.of(before.encoded(), after.encoded());
+            add(change, EventType.CHANGED, "was registered again with other data" + changes, null);
         } else {
             add(change, EventType.CHANGED, "changed from " + old + " to " + now, status(after, now));
         }

@@ -21,6 +21,9 @@ public sealed interface EventDetail {
      */
     record Status(@Nullable InstanceStatus status, @Nullable InstanceAddress address) implements EventDetail {}
 
+    /** Any other event whose address is known. */
+    record At(@Nullable InstanceAddress address) implements EventDetail {}
+
     /** The instance has left the lists. */
     record Gone(@Nullable InstanceAddress address, Cause cause, boolean isFailure) implements EventDetail {}
 }

@@ -21,7 +21,17 @@ public enum EventType {
     STATUS_IGNORED,
     /** The health check of a persistent entry has another result, or crash detection has examined the instance. */
     CHECKED,
-    /** A request was answered, but did not have the effect that its sender expects. */
+    /** It is suspected dead, and is not skipped. */
+    HELD,
+    /** It is held, and receives no traffic. */
+    SKIPPED,
+    /** It is held, because its connection has closed and its port refuses connections. */
+    CRASHED,
+    /** It is no longer held. */
+    RELEASED,
+    MAINTENANCE_STARTED,
+    MAINTENANCE_ENDED,
+    /** A request did not have the effect that its sender expects, or a peer's newer copy has won. */
     CONFLICT,
     /** A persistent entry replaced it, or it became ephemeral again. */
     MODE_CHANGED,
@@ -36,6 +46,18 @@ public enum EventType {
     ORPHANED,
     /** Another node had removed it while this one was cut off. */
     DROPPED;
+
+    /** Whether each node records the event with this name by itself. See {@link StateHistory}. */
+    public static boolean isSeenByEachNode(String name) {
+        return switch (name) {
+            case "HELD", "SKIPPED", "CRASHED", "RELEASED", "MAINTENANCE_STARTED", "MAINTENANCE_ENDED" -> true;
+            default -> false;
+        };
+    }
+
+    public boolean isHold() {
+        return this == HELD || this == SKIPPED || this == CRASHED;
+    }
 
     /** Whether the instance is not registered after the event. */
     boolean isEnd() {

@@ -51,6 +51,11 @@ public record InstanceEvent(
         return type.isComingOrGoing() || detail instanceof EventDetail.Status;
     }
 
+    /** Whether the history of the whole application includes the event. */
+    boolean isNotable() {
+        return changesAvailability() || detail instanceof EventDetail.At;
+    }
+
     boolean isRepetitionOf(InstanceEvent other) {
         return type.isRepeated() && other.type == type && says.equals(other.says) && by.equals(other.by);
     }

@@ -134,7 +134,7 @@ public final class InstanceHistory {
     /** An event, and the instance that it concerns. */
     public record EventOf(InstanceKey key, InstanceEvent event) {}
 
-    /** Returns the newest events by which instances of an application came, went or changed status, oldest first. */
+    /** Returns the newest {@linkplain InstanceEvent#isNotable notable} events of an application, oldest first. */
     public List<EventOf> recentChanges(String app) {
         List<InstanceKey> keys;
         synchronized (this) {
@@ -142,7 +142,7 @@ public final class InstanceHistory {
         }
         List<EventOf> all = keys.stream()
                 .flatMap(key -> of(key).stream().map(event -> new EventOf(key, event)))
-                .filter(each -> each.event.changesAvailability())
+                .filter(each -> each.event.isNotable())
                 .sorted(Comparator.comparing(EventOf::event, IN_ORDER))
                 .toList();
         return FairSelection.newest(all, each -> each.key.id(), MOST_PER_APPLICATION);
@@ -153,14 +153,16 @@ public final class InstanceHistory {
      *
      * @param app if not null, the result covers only this application. It then also covers the application's own most
      *     recently changed instances, which {@link #recentChanges} uses
+     * @param more further instances to cover
      */
-    public List<EventOf> latest(Namespace namespace, @Nullable String app) {
+    public List<EventOf> latest(Namespace namespace, @Nullable String app, Stream<InstanceKey> more) {
         Set<InstanceKey> keys;
         synchronized (this) {
             NamespaceEvents events = current(namespace);
             keys = new LinkedHashSet<>(events == null ? Set.of() : events.latest());
             keys.addAll(app == null ? List.of() : recent.of(app));
         }
+        more.forEach(keys::add);
         return keys.stream()
                 .filter(key -> app == null || key.app().equals(app))
                 .flatMap(key -> of(key).stream().map(event -> new EventOf(key, event)))
@@ -230,7 +232,7 @@ public final class InstanceHistory {
             List<InstanceEvent> before = events.of(key);
             events.put(key, before.isEmpty() ? List.of(event) : with(before, event));
         });
-        if (event.changesAvailability()) {
+        if (event.isNotable()) {
             recent.add(key);
         }
         if (Math.abs(now() - sweptAt) >= SWEEP_INTERVAL.toMillis()) {

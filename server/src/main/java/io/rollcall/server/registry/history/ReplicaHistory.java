@@ -30,6 +30,9 @@ public final class ReplicaHistory implements InstanceEventListener {
     /** A lease may end this much later than its duration, without self-preservation. */
     private static final Duration USUAL_DELAY = Duration.ofSeconds(5);
 
+    /** The text of the event {@link EventType#CHECKED} that is a loss. */
+    public static final String FAILED_CHECK = "was found DOWN by the health check";
+
     private final InstanceHistory history;
     private final RegistrationSources sources;
     private final LossLog losses;
@@ -68,6 +71,11 @@ public final class ReplicaHistory implements InstanceEventListener {
                         key,
                         EventType.CONFLICT,
                         "keeps its old address, because the clock of its new machine is behind. Set that clock");
+            case FORWARD_NEWER -> {
+                if (replica.get(key) != null) {
+                    add(key, EventType.CONFLICT, "had a newer copy at a peer, which replaced the copy at this node");
+                }
+            }
             case STATUS_IGNORED -> history.statusIgnored(key, replica.author());
             default -> cause = event;
         }
@@ -145,7 +153,10 @@ public final class ReplicaHistory implements InstanceEventListener {
     private void replaced(@Nullable InstanceRecord before, InstanceRecord now, @Nullable ReplicationCounter why) {
         if (before == null || !before.isLive()) {
             if (why == ReplicationCounter.REFUTED) {
-                add(now, EventType.KEPT, "stays, because it still renews here, although another node removed it");
+                add(
+                        now,
+                        EventType.KEPT,
+                        "stays, because its heartbeats still arrive here, although another node removed it");
             } else if (now.isLive() && (isOwn(now) || !now.version().home().equals(replica.self()))) {
                 // A peer's write cannot register an instance here: the replica removes that record at once.
                 registered(now);
@@ -170,19 +181,25 @@ public final class ReplicaHistory implements InstanceEventListener {
     private void changed(InstanceRecord before, InstanceRecord now, @Nullable ReplicationCounter why) {
         InstanceStatus old = before.requireEncoded().status();
         InstanceStatus status = now.requireEncoded().status();
+        String changes = RegistrationChanges.of(before.requireEncoded(), now.requireEncoded());
         if (old != status) {
             String move = hasMoved(before, now) ? ", and " + move(before, now, why) : "";
             add(
                     now,
                     EventType.CHANGED,
-                    "changed from " + old + " to " + status + move,
+                    "changed from " + old + " to " + status + move + changes,
                     new Status(status, address(now)));
         } else if (hasMoved(before, now)) {
-            add(now, EventType.MOVED, move(before, now, why));
+            add(now, EventType.MOVED, move(before, now, why) + changes);
         } else if (before.version().contentHash() != now.version().contentHash()) {
             boolean isNewer =
                     DirtyCheck.of(now.version().dirty(), before.version().dirty()) == DirtyCheck.NEWER_404;
-            add(now, EventType.CHANGED, isNewer ? "registered again" : "changed its data");
+            String says = isNewer ? "registered again" : "changed its data";
+            if (changes.isEmpty()) {
+                add(now, EventType.CHANGED, says);
+            } else {
+                add(now, EventType.CHANGED, says + changes, new EventDetail.At(address(now)));
+            }
         }
     }
 
@@ -199,14 +216,16 @@ public final class ReplicaHistory implements InstanceEventListener {
     private static String reason(@Nullable ReplicationCounter why, InstanceRecord before, InstanceRecord now) {
         String old = "node " + before.version().home().name();
         if (why == null || why == ReplicationCounter.TAKEOVER_REGISTERED) {
-            return now.version().life() == before.version().life() ? "it renews there" : "it registered there";
+            return now.version().life() == before.version().life()
+                    ? "its heartbeats arrive there"
+                    : "it registered there";
         }
         return switch (why) {
             case TAKEOVER_DEAD -> old + " is silent";
             case TAKEOVER_FORMER_LIFE -> old + " has restarted";
-            case TAKEOVER_UNANSWERED -> old + " did not answer its renewal";
+            case TAKEOVER_UNANSWERED -> old + " did not answer its heartbeat";
             case TAKEOVER_UNKNOWN -> old + " did not know it";
-            default -> "it renews there";
+            default -> "its heartbeats arrive there";
         };
     }
 
@@ -248,13 +267,13 @@ public final class ReplicaHistory implements InstanceEventListener {
 
     private String says(Departure departure, boolean isCopied) {
         return switch (departure.cause()) {
-            case CANCELLED -> "was cancelled";
-            case CANCELLED_BY_EUREKA -> "was cancelled, or expired at a Eureka server";
+            case CANCELLED -> "was deregistered";
+            case CANCELLED_BY_EUREKA -> "was deregistered, or expired at a Eureka server";
             case MADE_PERSISTENT -> "was replaced by a persistent entry";
             case DISCONNECTED -> "was disconnected and removed";
             case EXPIRED -> "expired" + whyExpired(departure.last(), isCopied);
-            case HIDDEN -> "was hidden, because its node was silent or had stopped, and it renewed at no other";
-            case ORPHANED -> "was removed, because its node is gone and it renewed at no other";
+            case HIDDEN -> "was hidden, because its node was silent or had stopped, and no other got its heartbeats";
+            case ORPHANED -> "was removed, because its node is gone and no other got its heartbeats";
             case NOT_RETURNED -> "expired, because it did not register again after the node had restarted";
             case DROPPED -> "was removed, because another node had removed it before";
         };
@@ -265,11 +284,11 @@ public final class ReplicaHistory implements InstanceEventListener {
         if (isCopied || !last.lease().isHome()) {
             return "nacos".equals(last.encoded().instance().metadata().get(Destination.PROTOCOL))
                     ? ", or its Nacos connection ended"
-                    : ", because it did not renew in time";
+                    : ", because it sent no heartbeat in time";
         }
         Duration since = replica.leases().sinceRenewal(last.lease());
         boolean isLate = since.compareTo(last.lease().duration().plus(USUAL_DELAY)) > 0;
-        return ", because it had not renewed for " + since.toSeconds() + " s"
+        return ", because it had sent no heartbeat for " + since.toSeconds() + " s"
                 + (isLate ? ". Self-preservation had held it until then" : "");
     }
 

@@ -24,6 +24,11 @@ public record Holds(Map<StoredName, HeldIds> byApplication) {
         return of(StoredName.of(key)).all().contains(key.id());
     }
 
+    public Stream<InstanceKey> keys() {
+        return byApplication.entrySet().stream().flatMap(each -> each.getValue().all().stream()
+                .map(id -> new InstanceKey(each.getKey().text(), id)));
+    }
+
     /** Empty unless the instance is held. */
     public Optional<HoldReason> reason(InstanceKey key) {
         return Optional.ofNullable(of(StoredName.of(key)).reasons().get(key.id()));

@@ -26,6 +26,7 @@ import io.rollcall.server.registry.health.CheckState;
 import io.rollcall.server.registry.history.EntryHistory;
 import io.rollcall.server.registry.history.InstanceHistory;
 import io.rollcall.server.registry.view.ViewPublisher;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -198,8 +199,9 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
         return store.since(since);
     }
 
-    /** Replaces the drained hosts, for the present entries and all later ones. */
-    public void applyRules(RuleCoverage hosts) {
+    /** Replaces the drained hosts, for the present entries and all later ones. Returns the changed entries. */
+    public List<InstanceKey> applyRules(RuleCoverage hosts) {
+        List<InstanceKey> changed = new ArrayList<>();
         view.locked(() -> {
             coverage = hosts;
             entries.forEach((key, stored) -> {
@@ -207,9 +209,11 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
                     ShownEntry now = ShownEntry.of(stored.entry(), stored.failsCheck(), ActionType.MODIFIED, hosts);
                     entries.put(key, now);
                     view.show(now.forReaders());
+                    changed.add(key);
                 }
             });
         });
+        return changed;
     }
 
     // Changes from the replica

@@ -38,7 +38,7 @@ class ClusterCommandTest {
         home.register(Instances.up("SHOP", "s-1"));
         Eventually.until("the other node lists it", () -> other.find("SHOP", "s-1") != null);
 
-        assertThat(instance("get", home)).contains("lease       renewed ");
+        assertThat(instance("get", home)).contains("lease       last heartbeat ");
         assertThat(instance("get", other))
                 .containsPattern("lease       kept by node a, which listed it [0-9]+ s ago\n");
         assertThat(instance("why", other))

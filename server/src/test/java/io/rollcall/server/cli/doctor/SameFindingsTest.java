@@ -77,7 +77,7 @@ class SameFindingsTest {
             String sentence = holding.json("/page/nodes").at("/holds/0/what").asText();
 
             assertThat(sentence)
-                    .startsWith("Self-preservation at node b holds 10 instances without renewals: 10 of 10");
+                    .startsWith("Self-preservation at node b holds 10 instances without heartbeats: 10 of 10");
             assertThat(CommandRun.at(holding, "doctor").expect(1).out()).contains("problem " + sentence);
         }
     }

@@ -23,7 +23,8 @@ class CancelCommandTest {
 
         assertThat(run.out())
                 .startsWith("SHOP s-1 is removed.")
-                .containsPattern("client renewed [0-9]+ s ago, so it will come back within 100 s unless you stop it");
+                .containsPattern(
+                        "client sent a heartbeat [0-9]+ s ago, so it will come back within 100 s unless you stop it");
         assertThat(node.find("SHOP", "s-1")).isNull();
         assertThat(again.code()).isEqualTo(1);
         assertThat(again.err()).contains("SHOP s-1 has gone");

@@ -28,7 +28,7 @@ class GetCommandTest {
                         "  status      up",
                         "  address     Bob's \"1\".example, 10.0.0.1, port 8080",
                         "  registered  0 s ago",
-                        "  lease       renewed 0 s ago, ends in 90 s",
+                        "  lease       last heartbeat 0 s ago, expires in 90 s",
                         "  metadata    note=?[2Ja?b");
         assertThat(shown.code()).isZero();
     }

@@ -56,7 +56,7 @@ class OverrideCommandTest {
 
         CommandRun removed = CommandRun.at(node, "override", "shop", ID, "none");
 
-        assertThat(removed.out().strip()).isEqualTo("SHOP " + ID + " is unknown until its next renewal.");
+        assertThat(removed.out().strip()).isEqualTo("SHOP " + ID + " is unknown until its next heartbeat.");
         assertThat(status()).isEqualTo(InstanceStatus.UNKNOWN);
     }
 

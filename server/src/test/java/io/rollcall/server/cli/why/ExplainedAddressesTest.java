@@ -209,7 +209,7 @@ class ExplainedAddressesTest {
     void an_instance_that_a_fallback_hides_is_not_called_listed() {
         try (LocalNode borrowing = new LocalNode("fallback=public=shared")) {
             borrowing.register(FIRST.withStatus(InstanceStatus.DOWN));
-            assertThat(why(borrowing)).startsWith("SHOP s gets no calls from most clients, because it is down");
+            assertThat(why(borrowing)).startsWith("SHOP s receives no traffic from most clients, because it is down");
 
             borrowing.register(new Namespace("shared").stored(shop("t", "two.example", "10.0.3.8")));
 

@@ -67,7 +67,7 @@ class OutageStoryTest {
                         "All lost instances were on host vm-1.",
                         "That host has also lost instances of MAIL.",
                         "It is called by SHOP.",
-                        "p-1 (10.0.0.1:80, vm-1, east) expired, because it had not renewed for 90 s");
+                        "p-1 (10.0.0.1:80, vm-1, east) expired, because it had sent no heartbeat for 90 s");
         JsonNode json = CommandRun.at(node, "why", "pay", "--json").expect(1).json();
         assertThat(json.at("/verdict/verdict").asText()).isEqualTo("UNAVAILABLE");
         assertThat(json.at("/outage/sharedHost").asText()).isEqualTo("vm-1");
@@ -157,7 +157,11 @@ class OutageStoryTest {
             for (LocalNode each : cluster.nodes()) {
                 assertThat(CommandRun.at(each, "why", "pay").out())
                         .startsWith("PAY is unavailable")
-                        .contains("lost 5 instances", " since ", "has stopped renewing", "also lost instances of MAIL");
+                        .contains(
+                                "lost 5 instances",
+                                " since ",
+                                "has sent no heartbeat within its lease",
+                                "also lost instances of MAIL");
             }
         }
     }

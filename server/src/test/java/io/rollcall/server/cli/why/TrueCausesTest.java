@@ -98,7 +98,7 @@ class TrueCausesTest {
 
         assertThat(why("ORDERS", "o-1"))
                 .startsWith(
-                        "is not registered. 0 s ago, it was cancelled. An instance with this id is in the namespace dev.");
+                        "is not registered. 0 s ago, it was deregistered. An instance with this id is in the namespace dev.");
     }
 
     @Test
@@ -184,15 +184,15 @@ class TrueCausesTest {
     void held_instances_count_apart() {
         node.holdTen();
 
-        assertThat(out("why", "held")).contains("Instances: 10 listed (10 held with calls)");
-        assertThat(out("ls")).contains("10 held with calls");
+        assertThat(out("why", "held")).contains("Instances: 10 listed (10 held (suspected dead))");
+        assertThat(out("ls")).contains("10 held (suspected dead)");
     }
 
     @Test
     void a_remembered_instance_reads_neither_as_renewing_nor_as_held(@TempDir Path folder) {
         try (LocalNode restarted = RestartedNodes.remembering(ORDER, folder)) {
             String cause =
-                    "remembered from before the node's restart. Its client has not returned, and its lease ends in 80 s";
+                    "remembered from before the node's restart. Its client has not returned, and its lease expires in 80 s";
 
             for (String text : List.of(
                     CommandRun.at(restarted, "why", "ORDERS", "o-1").expect(0).out(),

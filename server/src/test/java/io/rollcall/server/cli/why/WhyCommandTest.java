@@ -56,7 +56,7 @@ class WhyCommandTest {
             assertThat(run.code()).isZero();
             assertThat(lines(run))
                     .containsExactly(
-                            "SHOP Bob's gets no calls from most clients, because it is out of service:"
+                            "SHOP Bob's receives no traffic from most clients, because it is out of service:"
                                     + " 127.0.0.1 set out of service Ns ago, and the instance says up.",
                             "End the drain: rollcall undrain SHOP 'Bob'\\''s'",
                             "How callers reach it:",
@@ -67,14 +67,14 @@ class WhyCommandTest {
                                     + " eureka.instance.prefer-ip-address=true. The starter also has both below"
                                     + " spring.cloud.rollcall.instance.",
                             "At node a now:",
-                            "- It was registered Ns ago and renewed Ns ago. Without another renewal, it expires in Ns.",
+                            "- It was registered Ns ago, and sent a heartbeat Ns ago. Without another one, it expires in Ns.",
                             "What happened:",
                             "- TIME at a: registered",
                             "- TIME at a: was set to OUT_OF_SERVICE, by 127.0.0.1");
             assertThat(gone.code()).isEqualTo(1);
             assertThat(lines(gone))
-                    .startsWith("SHOP Bob's is not registered. Ns ago, it was cancelled, by 127.0.0.1.")
-                    .endsWith("- TIME at a: was cancelled, by 127.0.0.1");
+                    .startsWith("SHOP Bob's is not registered. Ns ago, it was deregistered, by 127.0.0.1.")
+                    .endsWith("- TIME at a: was deregistered, by 127.0.0.1");
         }
     }
 
@@ -100,7 +100,7 @@ class WhyCommandTest {
                             "No known client asks for it by name.",
                             "Lost instances:",
                             "- TIME: s-1 (10.0.0.1:8080, s-1.example) was set to DOWN",
-                            "- TIME: s-2 (10.0.0.1:8080, s-2.example) was cancelled",
+                            "- TIME: s-2 (10.0.0.1:8080, s-2.example) was deregistered",
                             "If it need not run any more: rollcall retire SHOP",
                             "If outages.required has its name, remove it there first. For a job, use outages.optional.",
                             "SHOP at node a now:",
@@ -109,7 +109,7 @@ class WhyCommandTest {
                             "- TIME at a: s-1 registered",
                             "- TIME at a: s-2 registered",
                             "- TIME at a: s-1 (10.0.0.1:8080) was set to DOWN, by 127.0.0.1",
-                            "- TIME at a: s-2 (10.0.0.1:8080) was cancelled, by 127.0.0.1",
+                            "- TIME at a: s-2 (10.0.0.1:8080) was deregistered, by 127.0.0.1",
                             "All about one instance: rollcall why SHOP ID");
             assertThat(mistyped.out()).contains("did you mean SHOP?");
             assertThat(gone.code()).isEqualTo(1);
@@ -183,10 +183,10 @@ class WhyCommandTest {
 
         assertThat(InstanceStory.ofKnown(new InstanceKey("SHOP", "s-1"), facts, protection, null, Instant.EPOCH))
                 .contains(
-                        "It has not renewed for 5 min, and its lease has expired. It is still listed: node b is silent.");
+                        "It has sent no heartbeat for 5 min, and its lease has expired. It is still listed: node b is silent.");
         assertThat(InstanceStory.ofKnown(new InstanceKey("SHOP", "s-2"), facts, protection, null, Instant.EPOCH))
                 .contains(
-                        "It has not renewed for 5 min, and its lease has expired. It is still listed: too many at once.");
+                        "It has sent no heartbeat for 5 min, and its lease has expired. It is still listed: too many at once.");
         assertThat(Diagnosis.ofListed(new InstanceKey("SHOP", "s-1"), facts, List.of(), List.of(), Instant.EPOCH)
                         .next())
                 .isEqualTo("See whether its process runs. If it does not: rollcall cancel SHOP s-1");
@@ -207,7 +207,7 @@ class WhyCommandTest {
                 Instant.EPOCH);
 
         assertThat(report.explanation().diagnosis().cause())
-                .isEqualTo("is still listed, although it has not renewed for 5 min");
+                .isEqualTo("is still listed, although it has sent no heartbeat for 5 min");
     }
 
     @Test
@@ -224,7 +224,7 @@ class WhyCommandTest {
             cluster.time.pass(Duration.ofSeconds(20));
 
             assertThat(CommandRun.at(cluster.node("a"), "why", "SHOP", "s-1").out())
-                    .startsWith("SHOP s-1 is not registered. 21 s ago, it was cancelled")
+                    .startsWith("SHOP s-1 is not registered. 21 s ago, it was deregistered")
                     .contains("weight");
         }
     }

@@ -305,8 +305,7 @@ class LastingSkipsTest {
         String at = node("b").url();
 
         assertThat(CommandRun.of("why", "orders", crashed.id(), "--at", at).out())
-                .containsIgnoringWhitespaces(
-                        "is held, gets no calls: it has closed its connection, and its port refuses")
+                .containsIgnoringWhitespaces("is held and skipped (no traffic), because it has crashed")
                 .doesNotContain("expired");
         assertThat(CommandRun.of("why", "orders", "--at", at).out()).containsIgnoringWhitespaces("its port refuses");
         node("b").local().override(crashed, InstanceStatus.OUT_OF_SERVICE);

@@ -230,7 +230,7 @@ class CrashesInClusterTest {
         fleet.pass(2);
         assertThat(shop.hold()).isEqualTo(HoldReason.CRASHED);
         assertThat(CommandRun.at(cluster.node("b"), "why", "SHOP", "10.0.0.9").out())
-                .contains("at a: closed its connection; a connect to 10.0.0.9:8080 was refused");
+                .contains("at a: closed its connection; a probe of 10.0.0.9:8080 was refused");
 
         fleet.start(cluster.node("b"), "SHOP", "10.0.0.9");
         fleet.pass(1);

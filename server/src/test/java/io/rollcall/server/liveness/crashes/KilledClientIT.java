@@ -41,7 +41,7 @@ class KilledClientIT {
             Eventually.asserted(() -> assertThat(node.read("/eureka/apps").findValuesAsText("status"))
                     .containsExactly("UNKNOWN"));
             assertThat(CommandRun.of("why", "orders", "o-1", "--at", node.url()).out())
-                    .contains("closed its connection; a connect to 127.0.0.1:" + port + " was refused");
+                    .contains("closed its connection; a probe of 127.0.0.1:" + port + " was refused");
         }
     }
 

@@ -130,6 +130,11 @@ class RollcallPeerConflictTest {
         assertTakenOver(id, "second");
         assertCounted("forward.newer", 1);
         assertCounted("takeover.newer", 1);
+        assertThat(history()).contains("had a newer copy at a peer");
+    }
+
+    private String history() {
+        return nodes.node.get("/page/changes?filter=" + id).text();
     }
 
     @Test
@@ -153,6 +158,7 @@ class RollcallPeerConflictTest {
 
         assertTakenOver(id, "first");
         assertCounted("forward.newer", 1);
+        assertThat(history()).contains(id).doesNotContain("newer copy");
     }
 
     @Test

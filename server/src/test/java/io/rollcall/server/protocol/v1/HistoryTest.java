@@ -57,12 +57,12 @@ class HistoryTest {
                     .containsExactly(
                             "REGISTERED: registered; shop at 127.0.0.1",
                             "STATUS_SET: was set to OUT_OF_SERVICE; ops at 127.0.0.1",
-                            "CANCELLED: was cancelled; ops at 127.0.0.1");
+                            "CANCELLED: was deregistered; ops at 127.0.0.1");
             assertThat(events(node, "Authorization", AccessList.basic("reader")))
                     .containsExactly(
                             "REGISTERED: registered; null",
                             "STATUS_SET: was set to OUT_OF_SERVICE; null",
-                            "CANCELLED: was cancelled; null");
+                            "CANCELLED: was deregistered; null");
             String application = "/api/v1/applications/shop/history";
             assertThat(node.get(application, ops).json().findValuesAsText("by"))
                     .containsExactly("shop at 127.0.0.1", "ops at 127.0.0.1", "ops at 127.0.0.1");
@@ -87,10 +87,10 @@ class HistoryTest {
             assertThat(alone)
                     .containsExactly(
                             "REGISTERED: registered; null",
-                            "EXPIRED: expired, because it had not renewed for 90 s; null");
+                            "EXPIRED: expired, because it had sent no heartbeat for 90 s; null");
             assertThat(events(node))
                     .last()
-                    .isEqualTo("EXPIRED: expired, because it had not renewed for 100 s."
+                    .isEqualTo("EXPIRED: expired, because it had sent no heartbeat for 100 s."
                             + " Self-preservation had held it until then; null");
         }
     }

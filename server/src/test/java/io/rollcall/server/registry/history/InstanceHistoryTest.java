@@ -11,6 +11,7 @@ import io.rollcall.replication.replica.state.InstanceEventListener.Cause;
 import io.rollcall.testkit.ManualLoop;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class InstanceHistoryTest {
@@ -112,7 +113,7 @@ class InstanceHistoryTest {
             history.add(new InstanceKey("DEV/JOB", "j" + i), EventType.CANCELLED, "", "");
         }
 
-        assertThat(history.latest(prod, null)).hasSize(300);
+        assertThat(history.latest(prod, null, Stream.empty())).hasSize(300);
         assertThat(history.bytes()).isEqualTo((long) MOST * InstanceHistory.BYTES_PER_EVENT);
     }
 

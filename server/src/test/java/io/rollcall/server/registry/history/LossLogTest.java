@@ -56,7 +56,7 @@ class LossLogTest {
                             "INFO lost instance nacos of PAY at 10.0.0.1:8080 on nacos.example: it was disconnected and removed",
                             "INFO lost instance db of PAY at 10.0.0.1:8080 on db.example: it was found DOWN by the health check",
                             "INFO lost instance p of PAY in namespace dev at 10.0.0.1:8080 on p.example:"
-                                    + " it expired, because it had not renewed for 90 s");
+                                    + " it expired, because it had sent no heartbeat for 90 s");
         }
     }
 

@@ -117,7 +117,7 @@ class JoinedPodsTest {
     @Test
     void a_scale_to_zero_is_a_stop_that_can_be_retired_until_the_next_pod() {
         try (LocalNode node = moved(running())) {
-            CommandRun.at(node, "retire", "orders").expectFailure(1, "living");
+            CommandRun.at(node, "retire", "orders").expectFailure(1, "healthy");
             orders.set(node, terminating(1, false));
             assertThat(alerts(node)).containsExactly("public stopped");
             orders.set(node);

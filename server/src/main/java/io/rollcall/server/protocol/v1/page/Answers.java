@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Merges the answers of all nodes to one {@link Question} into a document of the page.
@@ -62,15 +63,17 @@ record Answers(List<NodeAnswer> nodes, List<String> notAsked) {
         return new PageDocuments.Leases(List.copyOf(leases.values()));
     }
 
-    /** Returns each event once, newest first. */
-    List<PageDocuments.Happening> events() {
+    /** Returns each event of a kind, or of all kinds, once and newest first. */
+    List<PageDocuments.Happening> events(@Nullable String kind) {
         List<PageDocuments.Happening> events = new ArrayList<>();
         nodes.stream()
                 .flatMap(node -> node.histories().keySet().stream())
                 .distinct()
+                .sorted()
                 .forEach(app -> PastEvent.merged(
                                 nodes.stream().map(node -> node.histories().get(app)))
                         .forEach(past -> events.add(PageDocuments.Happening.of(app, past))));
+        events.removeIf(event -> kind != null && !kind.equals(event.kind()));
         events.sort(Comparator.comparing(event -> Instant.parse(event.at())));
         Collections.reverse(events);
         return events.subList(0, Math.min(events.size(), LocalAnswers.MOST_EVENTS));
@@ -79,7 +82,7 @@ record Answers(List<NodeAnswer> nodes, List<String> notAsked) {
     /** Returns the last event of each instance that this node does not list. */
     PageDocuments.Happenings gone(Predicate<PageDocuments.Happening> isListed) {
         Set<List<String>> seen = new HashSet<>();
-        return new PageDocuments.Happenings(events().stream()
+        return new PageDocuments.Happenings(events(null).stream()
                 .filter(event -> !isListed.test(event) && seen.add(List.of(event.app(), event.id())))
                 .toList());
     }

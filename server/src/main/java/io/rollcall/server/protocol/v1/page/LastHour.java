@@ -1,6 +1,7 @@
 package io.rollcall.server.protocol.v1.page;
 
 import io.rollcall.client.loop.Loop;
+import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.internal.StatusCounts;
 import io.rollcall.client.wire.Namespace;
@@ -10,19 +11,24 @@ import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.http.reply.ProblemCode;
 import io.rollcall.server.platform.http.reply.ProblemException;
+import io.rollcall.server.registry.holds.Holds;
+import io.rollcall.server.registry.holds.Liveness;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Samples the node every five seconds, and keeps one hour. That is less than 100 KB whatever callers do, so it belongs to
+ * Samples the node every five seconds, and keeps one hour. That is less than 400 KB whatever callers do, so it belongs to
  * the part of the heap that the budget leaves to the node itself. Thread-safe.
  */
 final class LastHour {
@@ -43,7 +49,7 @@ final class LastHour {
     private record Totals(
             long at,
             long nanos,
-            StatusCounts statuses,
+            Map<String, Integer> statuses,
             long renewals,
             long changes,
             long lagMillis,
@@ -71,8 +77,7 @@ final class LastHour {
         Totals now = new Totals(
                 node.environment().wall().millis(),
                 loop.nanos(),
-                namespaces.values().stream()
-                        .reduce(StatusCounts.ZERO, (sum, more) -> sum.replaced(StatusCounts.ZERO, more)),
+                groups(namespaces.values()),
                 counters.of(ReplicationCounter.RENEWED_HOME) + counters.of(ReplicationCounter.RENEWED_FORWARDED),
                 changes.sum(),
                 node.peers().view().peers().stream()
@@ -90,6 +95,31 @@ final class LastHour {
             }
             samples.addLast(now);
         }
+    }
+
+    /** Counts each instance once, as the view of the applications does. */
+    private Map<String, Integer> groups(Collection<StatusCounts> namespaces) {
+        Map<String, Integer> groups = new HashMap<>();
+        for (InstanceStatus status : InstanceStatus.values()) {
+            groups.put(
+                    status.name(),
+                    namespaces.stream().mapToInt(each -> each.of(status)).sum());
+        }
+        Holds holds = node.reader().holds();
+        Set<InstanceKey> unchecked = node.core().entries().checkProblems().keySet();
+        Stream.of(holds.keys(), node.core().replica().lastList().rememberedKeys(), unchecked.stream())
+                .flatMap(keys -> keys)
+                .distinct()
+                .flatMap(key -> Stream.ofNullable(node.registry().own(key)))
+                .filter(instance -> instance.status() == InstanceStatus.UP)
+                .forEach(instance -> {
+                    Liveness liveness = holds.liveness(instance);
+                    String confirmed = unchecked.contains(instance.key()) ? "UNCHECKED" : "UP";
+                    groups.merge("UP", -1, Integer::sum);
+                    groups.merge(liveness == Liveness.CONFIRMED ? confirmed : liveness.name(), 1, Integer::sum);
+                });
+        groups.values().removeIf(count -> count <= 0);
+        return Map.copyOf(groups);
     }
 
     /**
@@ -112,16 +142,10 @@ final class LastHour {
     }
 
     private static PageDocuments.Point point(Totals before, Totals now) {
-        Map<String, Integer> statuses = new TreeMap<>();
-        for (InstanceStatus status : InstanceStatus.values()) {
-            if (now.statuses.of(status) > 0) {
-                statuses.put(status.name(), now.statuses.of(status));
-            }
-        }
         double minutes = Math.max(1, now.nanos - before.nanos) / 60e9;
         return new PageDocuments.Point(
                 now.at,
-                statuses,
+                now.statuses,
                 Math.round((now.renewals - before.renewals) / minutes),
                 Math.round((now.changes - before.changes) / minutes),
                 now.lagMillis);

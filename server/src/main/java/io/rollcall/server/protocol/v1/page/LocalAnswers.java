@@ -29,6 +29,7 @@ import io.rollcall.server.protocol.v1.ProtectionResource;
 import io.rollcall.server.registry.Registry;
 import io.rollcall.server.registry.compose.Ranking;
 import io.rollcall.server.registry.history.EventType;
+import io.rollcall.server.registry.history.InstanceAddress;
 import io.rollcall.server.registry.history.InstanceHistory;
 import io.rollcall.server.registry.history.InstanceHistory.EventOf;
 import io.rollcall.server.registry.read.CallerList;
@@ -81,7 +82,7 @@ final class LocalAnswers {
     PageDocuments.PageState state(Namespace namespace) {
         Instant now = node.environment().wall().instant();
 
-        Question all = new Question(Question.Topic.GONE, namespace.name(), "", List.of(), "", false);
+        Question all = new Question(Question.Topic.GONE, namespace.name(), "", List.of(), "", null, false);
         return new PageDocuments.PageState(
                 name,
                 Release.VERSION,
@@ -89,7 +90,7 @@ final class LocalAnswers {
                 Commit.OF_THIS_BUILD.map(Commit::date).orElse(null),
                 now.toString(),
                 demoOutage != null,
-                new Answers(List.of(newest(lost(), all)), List.of()).events(),
+                new Answers(List.of(newest(lost(), all)), List.of()).events(null),
                 node.core().entries().checkProblems().entrySet().stream()
                         .filter(problem -> namespace.contains(problem.getKey()))
                         .limit(MOST_CHECK_PROBLEMS)
@@ -112,9 +113,9 @@ final class LocalAnswers {
     /** The held instances in the list of a namespace, including borrowed ones. */
     private List<PageDocuments.Name> held(Namespace namespace) {
         CallerList list = node.reader().list(namespace);
-        return node.reader().holds().byApplication().entrySet().stream()
-                .flatMap(each -> each.getValue().all().stream()
-                        .map(id -> new InstanceKey(each.getKey().text(), id)))
+        return node.reader()
+                .holds()
+                .keys()
                 .filter(key -> Optional.ofNullable(list.find(key))
                         .filter(shown -> shown.key().equals(key))
                         .isPresent())
@@ -167,9 +168,19 @@ final class LocalAnswers {
             case SUMMARY -> new NodeAnswer(name, summary(question.scope()), List.of(), null, Map.of());
             case LEASES -> new NodeAnswer(name, null, leases(question), null, Map.of());
             case STORY -> new NodeAnswer(name, null, List.of(), findings(question), Map.of());
-            case CHANGES -> newest(history.latest(question.scope(), application(question)).stream(), question);
+            case CHANGES ->
+                newest(history.latest(question.scope(), application(question), troubled(question)).stream(), question);
             case GONE -> newest(history.gone().stream(), question);
         };
+    }
+
+    /** A search also covers the gone and held instances, which many registrations may have pushed out of the latest. */
+    private Stream<InstanceKey> troubled(Question question) {
+        return question.kind() == null && question.filter().isBlank()
+                ? Stream.empty()
+                : Stream.concat(
+                        registry.history().gone(question.scope()).stream().map(EventOf::key),
+                        node.reader().holds().keys().filter(question.scope()::contains));
     }
 
     private static @Nullable String application(Question question) {
@@ -184,6 +195,10 @@ final class LocalAnswers {
         List<EventOf> wanted = events.filter(each -> app == null
                         ? Namespace.of(each.key()).equals(namespace)
                         : each.key().app().equals(app))
+                .filter(each -> question.kind() == null
+                        || question.kind()
+                                .equals(PageDocuments.Happening.kindOf(
+                                        each.event().type().name(), each.event().says())))
                 .filter(each -> question.filter().isBlank() || words.stream().allMatch(text(each)::contains))
                 .sorted(Comparator.comparingLong(each -> each.event().atMillis()))
                 .toList();
@@ -199,8 +214,10 @@ final class LocalAnswers {
 
     /** Leaves out the author, whom not every reader may learn. */
     private static String text(EventOf each) {
+        InstanceAddress address = each.event().address();
         return String.join(
                         "\n",
+                        address == null ? "" : address.ipAndPort() + " " + address.hostName() + " " + address.zone(),
                         Namespace.shown(each.key().app()),
                         each.key().id(),
                         each.event().says())

@@ -5,6 +5,7 @@ import io.rollcall.server.api.ListedInstance;
 import io.rollcall.server.api.ProtectionDocument;
 import io.rollcall.server.diagnosis.why.PastEvent;
 import io.rollcall.server.feature.Finding;
+import io.rollcall.server.registry.history.ReplicaHistory;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +82,19 @@ final class PageDocuments {
             @Nullable String by,
             String node,
             int times,
-            @Nullable String address) {
+            @Nullable String address,
+            @Nullable String host,
+            String kind) {
+        /** Returns the group of the page's filter. */
+        static String kindOf(String event, String says) {
+            return switch (event) {
+                case "REGISTERED", "SHOWN", "RELEASED" -> "came";
+                case "CANCELLED", "EXPIRED", "ORPHANED", "DROPPED", "HIDDEN", "REFUSED", "ADDRESS_REFUSED" -> "went";
+                case "HELD", "SKIPPED", "CRASHED" -> "went";
+                default -> says.equals(ReplicaHistory.FAILED_CHECK) ? "went" : "changed";
+            };
+        }
+
         static Happening of(String app, PastEvent past) {
             return new Happening(
                     app,
@@ -92,7 +105,9 @@ final class PageDocuments {
                     past.by().orElse(null),
                     past.node(),
                     past.times(),
-                    past.address());
+                    past.address(),
+                    past.host(),
+                    kindOf(past.event(), past.says()));
         }
     }
 
@@ -198,6 +213,7 @@ final class PageDocuments {
      * The node at one moment.
      *
      * @param at milliseconds since the epoch
+     * @param statuses the instances by the groups of the page: their status, unless nothing confirms that they are up
      * @param renewals per minute in the last 30 s, like {@code changes}
      * @param lagMillis the age of the oldest write that a peer has not acknowledged
      */

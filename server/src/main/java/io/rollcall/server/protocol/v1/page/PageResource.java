@@ -207,10 +207,14 @@ public final class PageResource {
     public CompletionStage<Response> changes(
             @QueryParam("app") @DefaultValue("") String app,
             @QueryParam("filter") @DefaultValue("") String filter,
+            @QueryParam("kind") @DefaultValue("") String kind,
             @Context Request request) {
-        return ask(
-                question(Question.Topic.CHANGES, app, List.of(), filter, request),
-                answers -> new PageDocuments.Happenings(answers.events()));
+        if (!Set.of("", "came", "went", "changed").contains(kind)) {
+            throw ProblemException.badRequest("kind must be came, went or changed");
+        }
+        Question question = question(Question.Topic.CHANGES, app, List.of(), filter, request)
+                .only(Documents.textOrNull(kind));
+        return ask(question, answers -> new PageDocuments.Happenings(answers.events(question.kind())));
     }
 
     @GET
@@ -235,7 +239,8 @@ public final class PageResource {
     private static Question question(
             Question.Topic topic, String app, List<String> ids, String filter, Request request) {
         requireShort(filter);
-        return new Question(topic, namespace(request).name(), app, ids, filter, HistoryResource.showsAuthors(request));
+        return new Question(
+                topic, namespace(request).name(), app, ids, filter, null, HistoryResource.showsAuthors(request));
     }
 
     private static void requireShort(String filter) {

@@ -4,6 +4,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.diagnosis.why.LostInstance;
 import io.rollcall.server.feature.NodeContext;
 import io.rollcall.server.outages.ApplicationVerdict;
 import io.rollcall.server.platform.network.Placement;
@@ -43,12 +44,9 @@ record UnlistedSearch(NodeContext node, Namespace namespace, String host) {
                 .filter(each -> each.event().atMillis() >= since)
                 .sorted(Comparator.comparingLong((EventOf each) -> each.event().atMillis())
                         .reversed())
-                .flatMap(each -> onHost(
-                        each.key(),
-                        each.event().address(),
-                        null,
-                        Instant.ofEpochMilli(each.event().atMillis()),
-                        each.event().says()));
+                .flatMap(each ->
+                        LostInstance.gone(each.key(), node.registry().history().of(each.key())).stream())
+                .flatMap(lost -> onHost(lost.key(), lost.address(), null, lost.since(), lost.says()));
     }
 
     private Stream<Unlisted> hidden() {

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
@@ -171,13 +172,13 @@ class ApplicationsBrowserTest extends HeadlessBrowserTest {
     }
 
     @Test
-    void ten_thousand_instances_are_shown_in_pages_and_stay_live() {
-        for (int i = 0; i < 10_000; i++) {
-            node.register(i < 5_000 ? "BIG" : "SMALL" + i % 500, "i-" + i);
+    void twenty_thousand_instances_are_shown_in_pages_and_stay_live() {
+        for (int i = 0; i < 19_996; i++) {
+            node.register(i < 5_000 ? "BIG" : "SMALL" + i % 9_996, "i-" + i);
         }
         visit("");
-        read("#summary", "10,004 instances in 504 applications");
-        read("#applications .pages", "1–50 of 504");
+        read("#summary", "20,000 instances in 10,000 applications");
+        read("#applications .pages", "1–50 of 10,000");
         assertThat(number("document.querySelectorAll('*').length")).isLessThan(2_000);
         type("#search", "i-9999");
         see(INSTANCES, "i-9999");
@@ -185,7 +186,13 @@ class ApplicationsBrowserTest extends HeadlessBrowserTest {
         browser.get(node.url() + "/#app=BIG");
         press("Next");
         read("#instances .pages", "51–100 of 5,000");
-        press("Previous");
+        assertThat(browser.getCurrentUrl()).endsWith("page=instances.2");
+        browser.get(node.url() + "/#view=changes&kind=came&filter=small9995");
+        read("#changes", "i-19991");
+        browser.get(node.url() + "/#app=BIG&page=instances.2");
+        read("#instances .pages", "51–100 of 5,000");
+        eventually(() -> element("#instances .pages button").sendKeys(Keys.ENTER));
+        see("#instances .pages [aria-disabled=true]:focus", "Previous");
         node.override(new InstanceKey("BIG", "i-4321"), InstanceStatus.DOWN);
         see("#instances tbody tr:first-child th", "i-4321");
         assertThat(number("document.querySelectorAll('*').length")).isLessThan(2_000);
@@ -275,6 +282,33 @@ class ApplicationsBrowserTest extends HeadlessBrowserTest {
         tabTo("dialog [type=submit]");
         key(Keys.ENTER);
         see(".buttons :focus", "End maintenance");
+    }
+
+    @Test
+    void the_focus_follows_a_row_that_moves_and_returns_to_the_search_after_the_filters_are_cleared() {
+        List.of("m-1", "m-2", "m-3", "m-4").forEach(id -> node.register("MOVING", id));
+        visit("#app=MOVING");
+        for (String id : List.of("m-4", "m-3")) {
+            eventually(() ->
+                    browser.executeScript("arguments[0].focus()", element("#instances th a[href$='" + id + "']")));
+            node.override(new InstanceKey("MOVING", id), InstanceStatus.DOWN);
+            see("#instances tbody tr:first-child th a:focus", id);
+        }
+
+        type("#search", "nothing");
+        tabTo(".empty button");
+        key(Keys.ENTER);
+        see("#search:focus", "");
+    }
+
+    @Test
+    void a_table_shows_the_metadata_that_the_search_matched_and_counts_the_rest() {
+        node.register(LocalNode.instance("RICH", "r-1")
+                .withMetadata(new TreeMap<>(Map.of("a", "1", "b", "2", "c", "3", "d", "4", "e", "5", "team", "blue"))));
+        visit("#filter=team=blue");
+
+        see("#instances .pairs > :first-child", "team=blue");
+        see("#instances .pairs > a", "2 more");
     }
 
     private static WebElement focused() {

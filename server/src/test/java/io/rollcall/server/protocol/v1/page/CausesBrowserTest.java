@@ -38,8 +38,8 @@ class CausesBrowserTest extends HeadlessBrowserTest {
         press("ORDERS");
         press("o-1");
 
-        read("#verdict", "It is not registered.", "it expired, because it had not renewed for 90 s");
-        see("#history td.event", "Expired", "Joined");
+        read("#verdict", "It is not registered.", "it expired, because it had sent no heartbeat for 90 s");
+        see("#history td.event", "Expired", "Registered");
     }
 
     @Test
@@ -65,7 +65,7 @@ class CausesBrowserTest extends HeadlessBrowserTest {
         node.put("/api/v1/instances/ORDERS/o-1/override?status=OUT_OF_SERVICE").expect(204);
         node.pass(Duration.ofSeconds(40));
         visit("");
-        see("#applications td.notes", "1 out of service · including 1 with an override");
+        see("#applications td.notes", "1 out of service · 1 with a status set by an operator");
 
         press("ORDERS");
         press("o-1");
@@ -82,12 +82,12 @@ class CausesBrowserTest extends HeadlessBrowserTest {
         assertThat(texts("#problem").get(0)).doesNotContainPattern("\\dT\\d");
 
         press("AWAY");
-        see("#instances .mark", "held");
+        see("#instances .mark", "held: suspected dead");
         see("#instances td.home", "silent");
         see("#instances td.renewed", "unknown");
         press("a-1");
 
-        read("#verdict", "It is still listed, although it has not renewed");
+        read("#verdict", "It is still listed, although it has sent no heartbeat");
         read("#nodes", "Its lease has expired. It is still listed");
     }
 
@@ -113,7 +113,11 @@ class CausesBrowserTest extends HeadlessBrowserTest {
         node.override(node.register("STOCK", "s-2"), InstanceStatus.OUT_OF_SERVICE);
         visit("");
 
-        see("#applications td.notes", "lately 1 expired", "1 out of service · including 1 with an override", "");
+        see(
+                "#applications td.notes",
+                "1 more lost in the last hour",
+                "1 out of service · 1 with a status set by an operator",
+                "");
         see("#applications .health .state", "Degraded", "Healthy", "Healthy");
     }
 
@@ -142,10 +146,10 @@ class CausesBrowserTest extends HeadlessBrowserTest {
 
             read("#applications", "0 of 1", "1 remembered");
             press("ORDERS");
-            see("#instances .mark", "remembered");
+            see("#instances .mark", "remembered: no heartbeat yet");
             see("#instances td.renewed", "not since the restart");
             press("o-1");
-            read("#verdict.warn", "Its client has not returned, and its lease ends in 80 s");
+            read("#verdict.warn", "Its client has not returned, and its lease expires in 80 s");
             ScreenshotsBrowserTest.take("remembered");
             restarted.register(order);
             see(".title .mark");
@@ -177,7 +181,7 @@ class CausesBrowserTest extends HeadlessBrowserTest {
         type("#search", "orders");
 
         see("#gone td.id", "o-2", "o-1");
-        see("#gone td.says", "Was cancelled", "Expired, because it had not renewed for 90 s");
+        see("#gone td.says", "Was deregistered", "Expired, because it had sent no heartbeat for 90 s");
     }
 
     @Test
@@ -187,13 +191,13 @@ class CausesBrowserTest extends HeadlessBrowserTest {
         press("Changes");
         node.put("/api/v1/instances/STOCK/s-1/override?status=DOWN").expect(204);
 
-        see("#changes td.event", "Override set", "Expired", "Joined", "Joined");
+        see("#changes td.event", "Override set", "Expired", "Registered", "Registered");
         read("#changes tbody tr:first-child", "STOCK", "s-1", "Was set to DOWN, by 127.0.0.1");
         choose("Events", "went");
         see("#changes td.id", "o-1");
         choose("Events", "");
         type("#search", "stock");
-        see("#changes td.event", "Override set", "Joined");
+        see("#changes td.event", "Override set", "Registered");
     }
 
     @Test
@@ -208,8 +212,8 @@ class CausesBrowserTest extends HeadlessBrowserTest {
 
         press("Last hour");
 
-        see(".card:has(canvas) h2", "Instances", "Renewals", "Changes", "Replication lag");
-        read("#plot-instances .u-legend", "Up1", "Down1", "Starting0");
-        read("#plot-renewals .u-legend", "Renewals4");
+        see(".card:has(canvas) h2", "Instances", "Heartbeats", "Changes", "Replication lag");
+        read("#plot-instances .u-legend", "Up1", "Down1");
+        read("#plot-renewals .u-legend", "Heartbeats4");
     }
 }

@@ -79,7 +79,7 @@ class ClusterBrowserTest extends HeadlessBrowserTest {
         try (VirtualCluster cluster = new VirtualCluster(folder, 3).start()) {
             cluster.node("b").holdTen();
             open(cluster.node("a").url() + "/#app=HELD&filter=held-0");
-            see("#instances .mark", "held");
+            see("#instances .mark", "held: suspected dead");
             see("#instances td.home", "b");
             see("#instances td.renewed", "100 s ago");
 
@@ -100,17 +100,18 @@ class ClusterBrowserTest extends HeadlessBrowserTest {
             fleet.pass(40);
 
             open(other.url() + "/#view=hosts");
-            read("main", "Lost", "7 held without calls");
+            read("main", "Lost", "7 held and skipped (no traffic)");
             press("Applications");
-            see("#applications td.notes", "7 held without calls");
-            see(".chip", "7 up", "7 held without calls");
+            see("#applications td.notes", "7 held and skipped (no traffic)");
+            see(".chip", "7 up", "7 held and skipped (no traffic)");
             assertThat(CommandRun.at(other, "ls").out()).contains(String.join(", ", texts(".chip")));
             click(".chip[data-status=SKIPPED]");
             press("SHOP");
-            eventually(
-                    () -> assertThat(texts("#instances td.status")).hasSize(7).containsOnly("Held, gets no calls"));
+            eventually(() -> assertThat(texts("#instances td.status"))
+                    .hasSize(7)
+                    .containsOnly("Skippedsuspected dead, no traffic"));
             press(first.id());
-            read("#verdict", "It is held, gets no calls: it has not renewed for 40 s");
+            read("#verdict", "It is held and skipped (no traffic), because it has sent no heartbeat for 40 s");
 
             fleet.cluster.node("a").renew(first);
             fleet.pass(4);
@@ -131,8 +132,8 @@ class ClusterBrowserTest extends HeadlessBrowserTest {
 
             open(first.url());
 
-            String[] counts = {"3 up", "1 down", "1 out of service", "9 held with calls"};
-            assertThat(CommandRun.at(first, "ls").out()).containsPattern("SHOP +14 +" + String.join(", ", counts));
+            String[] counts = {"3 up", "1 down", "1 out of service", "9 held (suspected dead)"};
+            assertThat(CommandRun.at(first, "ls").out()).contains("14         " + String.join(", ", counts));
             see(".chip", counts);
             see("#applications td.up", "3 of 14");
             read("#applications td.notes", String.join(" · ", List.of(counts).subList(1, counts.length)));
@@ -181,6 +182,7 @@ class ClusterBrowserTest extends HeadlessBrowserTest {
             cluster.a.close();
             see("#connection", "Offline");
             read("#disconnected", "Node a does not answer.");
+            see("#disconnected a", "b");
             ScreenshotsBrowserTest.take("offline");
             click("nav a[href='#']");
             type("#search", "db-1");

@@ -59,7 +59,7 @@ class HostsBrowserTest extends HeadlessBrowserTest {
         press("Hosts");
         see(HOSTS, "vm-4", "vm-3", "vm-2", "vm-1");
         see(STATES, "Lost", "Degraded", "Out of service", "Up");
-        see("#hosts td.notes", "2 lost", "1 down", "1 out of service · including 1 with an override", "");
+        see("#hosts td.notes", "2 lost", "1 down", "1 out of service · 1 with a status set by an operator", "");
         see("#hosts td.action", "", "Start maintenance", "Start maintenance", "Start maintenance");
         see("nav .badge", "2");
         see("#summary", "4 hosts · 2 in trouble");
@@ -70,7 +70,7 @@ class HostsBrowserTest extends HeadlessBrowserTest {
         see(HOSTS, "vm-4");
 
         press("vm-4");
-        read("#unlisted", "o-4", "m-4", "10.0.0.4:80", "Unavailable", "had not renewed");
+        read("#unlisted", "o-4", "m-4", "10.0.0.4:80", "Unavailable", "had sent no heartbeat");
         ScreenshotsBrowserTest.take("host");
         node.register(on(4, "ORDERS", "o-4"));
         pollNow();

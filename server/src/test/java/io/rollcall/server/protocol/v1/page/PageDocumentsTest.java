@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests the documents that the page reads, at one node and in a cluster. */
 class PageDocumentsTest {
     @AutoClose
-    private final LocalNode node = new LocalNode();
+    private final LocalNode node = new LocalNode("limits.instances=2000");
 
     private List<String> ids(String path) {
         return node.get(path).expect(200).json().findValuesAsText("id");
@@ -44,7 +44,7 @@ class PageDocumentsTest {
 
         assertThat(ids("/page.json")).containsExactly("expired");
         assertThat(ids("/page/gone")).containsExactly("expired", "cancelled");
-        assertThat(ids("/page/gone?filter=ORDERS+renewed")).containsExactly("expired");
+        assertThat(ids("/page/gone?filter=ORDERS+heartbeat")).containsExactly("expired");
         assertThat(ids("/page/gone?app=stock")).isEmpty();
 
         node.cancel(back);
@@ -63,6 +63,37 @@ class PageDocumentsTest {
         assertThat(ids("/page/changes")).hasSize(LocalAnswers.MOST_EVENTS).startsWith("s-1099");
         assertThat(node.json("/page/changes?app=orders").findValuesAsText("says"))
                 .containsExactly("was set to DOWN", "registered");
+    }
+
+    @Test
+    void the_filters_of_the_changes_apply_before_their_limit() {
+        node.register(Instance.of("ORDERS", "o-1", "vm-c4", "10.22.0.4", new Port(80, true)));
+        node.pass(Duration.ofSeconds(91));
+        for (int i = 0; i < 1_100; i++) {
+            node.register("STORM", "s-" + i);
+        }
+
+        assertThat(ids("/page/changes?kind=went")).containsExactly("o-1");
+        assertThat(ids("/page/changes?filter=vm-c4")).containsExactly("o-1");
+        assertThat(ids("/page/gone?filter=10.22.0.4")).containsExactly("o-1");
+        node.get("/page/changes?kind=other").expect(400);
+    }
+
+    @Test
+    void a_new_registration_names_what_it_has_changed() {
+        Instance first = Instance.of("ORDERS", "o-1", "vm-1", "10.0.0.1", new Port(80, true));
+        long now = node.time.millis();
+        node.register(first.withLastDirtyTimestamp(now));
+        node.register(first.withLastDirtyTimestamp(now + 1));
+        node.register(Instance.of("ORDERS", "o-1", "vm-1", "10.0.0.1", new Port(81, true))
+                .withMetadata(Map.of("version", "2"))
+                .withLastDirtyTimestamp(now + 2));
+
+        assertThat(node.json("/page/changes").findValuesAsText("says"))
+                .containsExactly(
+                        "registered again; now address 10.0.0.1:81 on vm-1 (was 10.0.0.1:80 on vm-1), version 2 (was none)",
+                        "registered again",
+                        "registered");
     }
 
     @Test

@@ -206,7 +206,7 @@ class ScreenshotsBrowserTest extends HeadlessBrowserTest {
                 .start()) {
             runShop(cluster);
             open(cluster.node("a").url());
-            read("#applications", "1 expired", "1 down");
+            read("#applications", "1 more lost", "1 down");
             take("applications");
             press("ORDERS");
             see("#instances td.protocol", "HTTP", "HTTP", "HTTP");

@@ -5,7 +5,7 @@ import { useEffect, useState } from "../lib/hooks.js";
 export const PUBLIC = "public";
 
 const FIELDS = /** @type {const} */ (
-  ["ns", "view", "app", "id", "host", "filter", "status", "zone", "mode", "sort", "kind"]);
+  ["ns", "view", "app", "id", "host", "filter", "status", "zone", "mode", "sort", "kind", "page"]);
 
 /** @typedef {Record<typeof FIELDS[number], string>} Address An empty field has its default. */
 
@@ -40,11 +40,12 @@ export const hostLink = (host) => link({ view: "hosts", host });
 
 /**
  * Changes fields of the present view. Typing in the search field makes one step in the browser's history.
+ * Each table returns to its first page, unless the fields name the pages.
  * @param {Partial<Address>} fields
  */
 export function refine(fields) {
   const isTyping = Object.keys(fields).join() === "filter";
-  const target = link({ ...read(), ...fields });
+  const target = link({ ...read(), page: "", ...fields });
   if (isTyping && history.state === "typing") history.replaceState("typing", "", target);
   else history.pushState(isTyping ? "typing" : null, "", target);
   dispatchEvent(new Event(NAVIGATED));

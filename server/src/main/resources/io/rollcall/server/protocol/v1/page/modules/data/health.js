@@ -8,13 +8,13 @@ import { capital, number, plain, withLocalTimes } from "./words.js";
 /** @type {Record<string, Tone>} */
 const TONES = {
   UP: "good", DOWN: "bad", STARTING: "info", OUT_OF_SERVICE: "warn", HELD: "warn", REMEMBERED: "info", UNCHECKED: "bad",
-  SKIPPED: "warn", UNAVAILABLE: "bad", FAILED_OVER: "warn", FLAPPING: "warn", DEGRADED: "warn", HEALTHY: "good",
+  SKIPPED: "bad", UNAVAILABLE: "bad", FAILED_OVER: "warn", FLAPPING: "warn", DEGRADED: "warn", HEALTHY: "good",
   STOPPED: "warn",
 };
 
 /** The words of `rollcall ls`. @type {Record<string, string>} */
 const GROUP_WORDS = {
-  HELD: "held with calls", SKIPPED: "held without calls", UNCHECKED: "with a check that cannot run",
+  HELD: "held (suspected dead)", SKIPPED: "held and skipped (no traffic)", UNCHECKED: "with a check that cannot run",
 };
 
 const ZEROS = Object.fromEntries(GROUPS.map((group) => [group, 0]));
@@ -62,24 +62,15 @@ export const isUnconfirmed = (instance, marks) => groupOf(instance, marks) !== i
 export const notesOf = (counts) =>
   counts.filter(([amount]) => amount > 0).map(([amount, what]) => `${number(amount)} ${what}`);
 
-/**
- * Returns one note for counts that do not add to the total.
- * @param {string} prefix
- * @param {[number, string][]} counts
- */
-export function aside(prefix, counts) {
-  const notes = notesOf(counts);
-  return notes.length === 0 ? [] : [`${prefix} ${notes.join(", ")}`];
-}
-
 /** Counts instances by their group. @param {Instance[]} instances @param {Marks} marks */
 export function census(instances, marks) {
   const groups = { ...ZEROS };
   for (const instance of instances) groups[groupOf(instance, marks)]++;
-  const notes = () => [
-    ...notesOf(GROUPS.filter((name) => name !== "UP").map((name) => [groups[name], groupWords(name)])),
-    ...aside("including", [[instances.filter(({ override }) => override !== null).length, "with an override"]]),
-  ];
+  const notes = () => notesOf([
+    ...GROUPS.filter((name) => name !== "UP")
+      .map((name) => /** @type {[number, string]} */ ([groups[name], groupWords(name)])),
+    [instances.filter(({ override }) => override !== null).length, "with a status set by an operator"],
+  ]);
   return { groups, notes };
 }
 
@@ -93,9 +84,8 @@ export function census(instances, marks) {
  */
 export function healthOf(name, verdict, instances, marks, lost) {
   const counted = census(instances, marks);
-  const expired = lost.filter(({ event }) => event === "EXPIRED").length;
-  const notes = [...counted.notes(), ...aside("lately",
-    [[verdict?.flapping.length ?? 0, "flapping"], [expired, "expired"], [lost.length - expired, "lost"]])];
+  const notes = [...counted.notes(), ...notesOf(
+    [[verdict?.flapping.length ?? 0, "flapping (keeps failing)"], [lost.length, "more lost in the last hour"]])];
   const level = VERDICTS.indexOf(verdict?.verdict ?? "HEALTHY");
   return {
     name, instances, notes,

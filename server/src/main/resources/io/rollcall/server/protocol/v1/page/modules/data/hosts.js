@@ -1,7 +1,7 @@
 // Groups instances by their host. The listed instances come from the page's watch, so the node need not search a large
 // registry.
 
-import { aside, census, isTrouble, notesOf } from "./health.js";
+import { census, isTrouble, notesOf } from "./health.js";
 import { grouped, keyOf, sortKey } from "./registry.js";
 import { inNamespace, usePolled, withQuery } from "./requests.js";
 
@@ -69,7 +69,7 @@ export function hostOf(name, instances, unlisted, world) {
     lostAt: registered.length === 0 ? lost[0]?.at : null,
     order: sortKey(name),
     notes: () => [...notesOf([[replaced.length, "failed over"], [missing, "lost"]]), ...listed.notes(),
-      ...aside("lately", [[flapping, "flapping"], [lost.length - missing, "lost"]])],
+      ...notesOf([[flapping, "flapping (keeps failing)"], [lost.length - missing, "more gone in the last hour"]])],
   };
 }
 

@@ -1,7 +1,8 @@
 // Small components that all views use.
 
 import { h } from "../lib/preact.js";
-import { useState } from "../lib/hooks.js";
+import { useLayoutEffect } from "../lib/hooks.js";
+import { refine, useAddress } from "../data/address.js";
 import { toneOf } from "../data/health.js";
 import { GROUPS, naturally } from "../data/registry.js";
 import { age, capital, count, number, plain, printable, sentence, time } from "../data/words.js";
@@ -77,7 +78,8 @@ const statusBar = (groups) =>
 
 /** @param {{up: number, total: number, groups: Record<string, number>}} counts */
 export const share = ({ up, total, groups }) =>
-  h("span", { class: "share" }, h("span", null, number(up), quiet(` of ${number(total)}`)), statusBar(groups));
+  h("span", { class: "share" },
+    h("span", null, total === 0 ? "none" : number(up), up < total && quiet(` of ${number(total)}`)), statusBar(groups));
 
 /** Lists up to three distinct values, or else shows their number. @param {string[]} all @param {string} noun */
 export function distinct(all, noun) {
@@ -134,27 +136,42 @@ export function table(columns, rows, key, sorting) {
     : h("td", { class: name, "data-title": title }, cell(row)));
   return h("div", { class: "table" }, h("table", null,
     h("thead", null, h("tr", null, titles)),
-    h("tbody", null, rows.map((row) => h("tr", { key: key(row) }, cells(row))))));
+    h(Rows, null, rows.map((row) => h("tr", { key: key(row) }, cells(row))))));
+}
+
+/** Restores the focus, which a browser drops when its row moves. @param {{children?: Child}} props */
+function Rows({ children }) {
+  const focused = document.activeElement;
+  useLayoutEffect(() => {
+    if (document.activeElement === document.body && focused instanceof HTMLElement) {
+      focused.focus({ preventScroll: true });
+    }
+  });
+  return h("tbody", null, children);
 }
 
 const ROWS_ON_A_PAGE = 50;
 
 /**
- * Returns one page of rows, and the buttons that turn it.
+ * Returns one page of rows, and the buttons that turn it. The URL keeps the pages, as in `page=instances.2,lost.3`.
  * @template T
  * @param {T[]} rows
- * @param {string} selection when it changes, the first page is shown
+ * @param {string} name of the table, unique in its view
  * @returns {[T[], Child]}
  */
-export function usePages(rows, selection, size = ROWS_ON_A_PAGE) {
-  const [chosen, choose] = useState({ selection, page: 0 });
+export function usePages(rows, name, size = ROWS_ON_A_PAGE) {
+  const pages = useAddress().page.split(",").filter(Boolean);
+  const chosen = pages.find((each) => each.startsWith(`${name}.`));
   const last = Math.max(0, Math.ceil(rows.length / size) - 1);
-  const page = chosen.selection === selection ? Math.min(chosen.page, last) : 0;
+  const page = Math.max(0, Math.min((parseInt(chosen?.slice(name.length + 1) ?? "") || 1) - 1, last));
   const first = page * size;
   const shown = rows.slice(first, first + size);
-  /** @param {string} label @param {number} to */
-  const turn = (label, to) => h("button",
-    { type: "button", disabled: to < 0 || to > last, onClick: () => choose({ selection, page: to }) }, label);
+  /** A disabled button would lose the focus. @param {string} label @param {number} to */
+  const turn = (label, to) => h("button", {
+    type: "button", "aria-disabled": to < 0 || to > last,
+    onClick: () => to >= 0 && to <= last &&
+      refine({ page: [...pages.filter((each) => each !== chosen), `${name}.${to + 1}`].join() }),
+  }, label);
   const range = `${number(first + 1)}–${number(first + shown.length)} of ${number(rows.length)}`;
   const turns = [turn("Previous", page - 1), turn("Next", page + 1)];
   return [shown, last > 0 && h("footer", { class: "pages" }, quiet(range), turns)];

@@ -40,9 +40,9 @@ export function nameOf({ name, namespace }, isListed) {
   return isListed(name) ? h("a", { href: link({ app: name }) }, foreign(name)) : foreign(name);
 }
 
-/** @param {{rows: Dependency[], app: string, isListed: IsListed}} props */
-function Dependencies({ rows, app, isListed }) {
-  const [shown, pages] = usePages(rows, app);
+/** @param {{rows: Dependency[], name: string, isListed: IsListed}} props */
+function Dependencies({ rows, name: tableName, isListed }) {
+  const [shown, pages] = usePages(rows, tableName);
   /** @type {import("./basics.js").Column<Dependency>[]} */
   const columns = [
     { title: "Application", name: "name", cell: (other) => nameOf(other, isListed) },
@@ -51,16 +51,16 @@ function Dependencies({ rows, app, isListed }) {
   return h(Fragment, null, table(columns, shown, ({ name, namespace }) => `${namespace} ${name}`), pages);
 }
 
-/** @param {Callers} found @param {string} app @param {IsListed} isListed */
-function dependencies({ calledBy = [], calls = [], instancesWithWholeList: unknown = 0 }, app, isListed) {
+/** @param {Callers} found @param {IsListed} isListed */
+function dependencies({ calledBy = [], calls = [], instancesWithWholeList: unknown = 0 }, isListed) {
   if (calledBy.length + calls.length + unknown === 0) return null;
-  /** @param {Dependency[]} rows @param {string} none */
-  const list = (rows, none) => (rows.length === 0 ? empty(none) : h(Dependencies, { rows, app, isListed }));
+  /** @param {Dependency[]} rows @param {string} name @param {string} none */
+  const list = (rows, name, none) => (rows.length === 0 ? empty(none) : h(Dependencies, { rows, name, isListed }));
   return h("div", { class: "columns" },
     card("called-by", "Called by", "as clients name themselves",
-      list(calledBy, "No other application is known to call it.")),
+      list(calledBy, "called-by", "No other application is known to call it.")),
     card("calls", "Calls", "names that its instances follow or read",
-      list(calls, "It asks for no other application by name."),
+      list(calls, "calls", "It asks for no other application by name."),
       unknown > 0 && h("footer", { class: "pages quiet" },
         `${count(unknown, "instance reads", "instances read")} the whole list, and may call any application.`)));
 }
@@ -71,9 +71,9 @@ function dependencies({ calledBy = [], calls = [], instancesWithWholeList: unkno
 export const useCallers = (app) =>
   usePolled(app && inNamespace(`api/v1/applications/${encodeURIComponent(app)}/callers`), PAUSE_MILLIS);
 
-/** @param {{app: string, callers: PolledCallers, isListed: IsListed}} props */
-export function CallersOf({ app, callers: { value, failure }, isListed }) {
-  const [shown, pages] = usePages(value?.callers ?? [], app);
+/** @param {{callers: PolledCallers, isListed: IsListed}} props */
+export function CallersOf({ callers: { value, failure }, isListed }) {
+  const [shown, pages] = usePages(value?.callers ?? [], "callers");
   /** @param {Caller} caller */
   const key = ({ namespace, address, identity, protocol, application }) =>
     [namespace, address, identity, protocol, application].join(" ");
@@ -83,5 +83,5 @@ export function CallersOf({ app, callers: { value, failure }, isListed }) {
       : shown.length === 0 ? empty(`${nobody} asks for it by name.`) : table(COLUMNS, shown, key),
     pages,
     value && notes(value) && h("footer", { class: "pages quiet" }, notes(value)));
-  return h(Fragment, null, value && dependencies(value, app, isListed), clients);
+  return h(Fragment, null, value && dependencies(value, isListed), clients);
 }

@@ -1,37 +1,50 @@
 // Lists of events, and of instances that have gone.
 
 import { h } from "../lib/preact.js";
-import { link } from "../data/address.js";
+import { hostLink, link } from "../data/address.js";
 import { inNamespace, usePolled, withQuery } from "../data/requests.js";
 import { capital } from "../data/words.js";
 import { card, foreign, quiet, state, table, timeAndAge, usePages } from "./basics.js";
 
 /** @typedef {import("../views/shell.js").World} World */
 
-/** The label, the tone and the kind of each event. @type {Record<string, [string, Tone, string]>} */
+/** The label and the tone of each event. @type {Record<string, [string, Tone]>} */
 const EVENTS = {
-  REGISTERED: ["Joined", "good", "came"],
-  SHOWN: ["Shown again", "good", "came"],
-  CANCELLED: ["Left", "plain", "went"],
-  EXPIRED: ["Expired", "bad", "went"],
-  ORPHANED: ["Lost", "bad", "went"],
-  DROPPED: ["Lost", "bad", "went"],
-  HIDDEN: ["Hidden", "bad", "went"],
-  REFUSED: ["Refused", "bad", "went"],
-  ADDRESS_REFUSED: ["Refused", "bad", "went"],
-  STATUS_SET: ["Override set", "warn", "changed"],
-  STATUS_CLEARED: ["Override ended", "good", "changed"],
-  VALUE_SET: ["Edited", "info", "changed"],
-  CHECKED: ["Health check", "info", "changed"],
-  STATUS_IGNORED: ["Conflict", "warn", "changed"],
-  CONFLICT: ["Conflict", "warn", "changed"],
+  REGISTERED: ["Registered", "good"],
+  SHOWN: ["Listed again", "good"],
+  RELEASED: ["Recovered", "good"],
+  CANCELLED: ["Deregistered", "plain"],
+  CRASHED: ["Crashed", "bad"],
+  HELD: ["Suspected dead", "bad"],
+  SKIPPED: ["Traffic stopped", "bad"],
+  EXPIRED: ["Expired", "bad"],
+  ORPHANED: ["Lost", "bad"],
+  DROPPED: ["Lost", "bad"],
+  HIDDEN: ["Hidden", "bad"],
+  REFUSED: ["Rejected", "bad"],
+  ADDRESS_REFUSED: ["Rejected", "bad"],
+  MAINTENANCE_STARTED: ["In maintenance", "warn"],
+  MAINTENANCE_ENDED: ["Maintenance ended", "good"],
+  STATUS_SET: ["Override set", "warn"],
+  STATUS_CLEARED: ["Override ended", "good"],
+  VALUE_SET: ["Edited", "info"],
+  CHECKED: ["Probe", "plain"],
+  STATUS_IGNORED: ["Conflict", "warn"],
+  CONFLICT: ["Conflict", "warn"],
 };
 
-/** @param {Change} change @returns {[string, Tone, string]} */
-const describe = ({ event }) => EVENTS[event] ?? ["Changed", "info", "changed"];
+/** Links to the host, whose name is shown only if the address lacks it. @param {Change} change */
+function addressCell({ address, host }) {
+  if (!address || !host) return null;
+  const toHost = (/** @type {string} */ text) => h("a", { href: hostLink(host) }, foreign(text));
+  return address.includes(host) ? toHost(address) : [foreign(address), h("small", null, toHost(host))];
+}
 
-/** Returns `came`, `went` or `changed`. @param {Change} change */
-export const kindOf = (change) => describe(change)[2];
+/** @param {Change} change */
+function eventCell({ event, kind }) {
+  const [label, tone] = EVENTS[event] ?? ["Changed", "info"];
+  return event === "CHECKED" && kind === "went" ? state("bad", "Check failed") : state(tone, label);
+}
 
 /**
  * @param {Change[]} changes
@@ -42,13 +55,13 @@ export function changeTable(changes, now, names) {
   /** @type {import("./basics.js").Column<Change>[]} */
   const columns = [
     { title: "Time", name: "time", cell: ({ at }) => timeAndAge(at, now) },
-    { title: "Event", name: "event", cell: (change) => state(describe(change)[1], describe(change)[0]) },
+    { title: "Event", name: "event", cell: eventCell },
     { title: "Application", name: "app", cell: ({ app }) => h("a", { href: link({ app }) }, foreign(app)) },
     { title: "Instance", name: "id", cell: ({ app, id }) => h("a", { href: link({ app, id }) }, foreign(id)) },
-    { title: "Address", name: "address", cell: ({ address }) => address && foreign(address) },
+    { title: "Address", name: "address", cell: addressCell },
     { title: "What happened", name: "says", cell: ({ says, by, times }) => [
       foreign(capital(says)), by && quiet([", by ", foreign(by)]), times > 1 && quiet(` (${times} times)`)] },
-    { title: "Node", name: "node", cell: ({ node }) => foreign(node) },
+    { title: "Seen at", name: "node", cell: ({ node }) => foreign(node) },
   ];
   const shown = columns
     .filter(({ name }) => (name !== "app" && name !== "id") || names.includes(name))
@@ -66,7 +79,7 @@ export function Gone({ world, except = [] }) {
   /** @type {import("../data/requests.js").Polled<Changes>} */
   const { value } = usePolled(withQuery(inNamespace("page/gone"), { app, filter }));
   const gone = (value?.changes ?? []).filter((change) => !world.registry.get(change) && !except.includes(change.id));
-  const [shown, pages] = usePages(gone, app + filter);
+  const [shown, pages] = usePages(gone, "gone");
   return gone.length === 0 ? null
     : card("gone", "Instances that have gone", "in the last day",
       changeTable(shown, world.now, app ? ["id"] : ["app", "id"]), pages);

@@ -10,7 +10,7 @@ import { endButton, putBackButton } from "./service.js";
 export function OwnInstances({ app, origin, failover, world }) {
   /** @type {import("../data/requests.js").Polled<{instances: OwnInstance[]}>} */
   const { value, failure } = usePolled(inNamespace(`api/v1/applications/${encodeURIComponent(app)}?own=true`));
-  const [shown, pages] = usePages(value?.instances ?? [], app);
+  const [shown, pages] = usePages(value?.instances ?? [], "own");
   if (!failover && shown.length === 0) return null;
   /** @type {import("./basics.js").Column<OwnInstance>[]} */
   const columns = [
@@ -25,7 +25,8 @@ export function OwnInstances({ app, origin, failover, world }) {
     columns.push({ title: "Action", name: "action", cell: action });
   }
   const state = failover
-    ? `has been held or not up for ${duration(failover.sinceMillisAgo / 1000)}` : "is held or not up";
+    ? `has been suspected dead or not up for ${duration(failover.sinceMillisAgo / 1000)}`
+    : "is suspected dead or not up";
   return card("own", "Own instances",
     `each ${state}, so callers get those of ${printable(origin)}`,
     value === null ? pending(failure)

@@ -10,6 +10,9 @@ import { button, empty, select, valueOf } from "./basics.js";
 /** @typedef {import("../data/address.js").Address} Address */
 /** @typedef {import("../data/registry.js").Instance} Instance */
 
+const TERMS = "A held instance is suspected dead. It still receives traffic, because a network fault can look the " +
+  "same, until it is skipped. It recovers at its next heartbeat.";
+
 /** @param {string} filter @param {string} placeholder */
 export const searchField = (filter, placeholder) => h("input", {
   id: "search", type: "search", value: filter, placeholder, maxLength: 200, autocomplete: "off", spellcheck: false,
@@ -63,8 +66,12 @@ export function filters(address, { counts, zones }) {
     h("div", { class: "chips", role: "group", "aria-label": "Status" },
       GROUPS.filter((status) => status === "UP" || counts[status] > 0 || wanted.includes(status)).map(chip)),
     zoneChoice(address, zones),
-    select("Mode", address.mode, modes, (mode) => refine({ mode })));
+    select("Mode", address.mode, modes, (mode) => refine({ mode })),
+    counts.HELD + counts.SKIPPED > 0 && h("p", { id: "terms", class: "quiet" }, TERMS));
 }
 
 export const nothingMatches = (noun = "listed instance") => empty(`No ${noun} matches. `,
-  button("Clear filters", () => refine({ filter: "", status: "", zone: "", mode: "" })));
+  button("Clear filters", () => {
+    refine({ filter: "", status: "", zone: "", mode: "" });
+    document.getElementById("search")?.focus();
+  }));

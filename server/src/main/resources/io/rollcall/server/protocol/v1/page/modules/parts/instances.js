@@ -4,7 +4,7 @@ import { h } from "../lib/preact.js";
 import { useMemo } from "../lib/hooks.js";
 import { hostLink, link, refine } from "../data/address.js";
 import { groupOf, isUnconfirmed } from "../data/health.js";
-import { keyOf, orderBy } from "../data/registry.js";
+import { keyOf, orderBy, wordsOf } from "../data/registry.js";
 import { inNamespace, read, usePolled, withQuery } from "../data/requests.js";
 import { mayChangeInstance } from "../data/rights.js";
 import { rulesOf, subjectOf } from "../data/rules.js";
@@ -102,14 +102,15 @@ export function statusWithMarks(instance, world) {
   const checkProblem = world.marks.checkProblems.get(key);
   const isSkipped = groupOf(instance, world.marks) === "SKIPPED";
   return h("span", { class: "marks" },
-    isSkipped ? state("warn", "Held, gets no calls")
+    isSkipped ? [state("bad", "Skipped"), mark("bad", "suspected dead, no traffic", "It is held and skipped.")]
       : isUnconfirmed(instance, world.marks) ? state("plain", "Up") : status(instance.status),
     rules.length > 0 && mark("info", "maintenance", printable(`Rules: ${rules.map(subjectOf).join("; ")}`)),
     instance.override && mark("warn", "override", `Somebody set it to ${plain(instance.override)}.`),
     flappingMark(instance, world),
-    !isSkipped && world.marks.held.has(key) && mark("warn", "held", "It has stopped renewing, but stays listed."),
+    !isSkipped && world.marks.held.has(key) &&
+      mark("warn", "held: suspected dead", "It stays listed, because a network fault can look the same."),
     world.marks.remembered.has(key) &&
-      mark("info", "remembered", "The node lists it from before its restart. Its client has not returned."),
+      mark("info", "remembered: no heartbeat yet", "The node lists it from before its restart."),
     checkProblem !== undefined && mark("bad", "check cannot run", printable(checkProblem)),
     instance.origin !== "" && originMark(instance.origin),
     instance.mode === "persistent" && mark("plain", "persistent", "It stays until somebody removes it."));
@@ -118,11 +119,17 @@ export function statusWithMarks(instance, world) {
 /** @param {string[]} entry of the metadata */
 const hasNoColumn = ([key]) => key !== "zone" && key !== "version";
 
-/** @param {Instance} instance */
-const metadata = (instance) => h("span", { class: "pairs" }, instance.metadata
-  .filter(hasNoColumn)
-  .slice(0, 4)
-  .map(([key, value]) => h("span", { key }, foreign(`${key}=${value}`.slice(0, LONGEST_VALUE)))));
+const MOST_PAIRS = 4;
+
+/** The pairs that match the search come first. @param {Instance} instance @param {string} filter */
+function metadata({ app, id, metadata: all }, filter) {
+  const pairs = all.filter(hasNoColumn).map((pair) => pair.join("="));
+  const found = pairs.filter((pair) => wordsOf(filter).some((word) => pair.toLowerCase().includes(word)));
+  return h("span", { class: "pairs" },
+    [...new Set([...found, ...pairs])].slice(0, MOST_PAIRS)
+      .map((pair) => h("span", null, foreign(pair.slice(0, LONGEST_VALUE)))),
+    pairs.length > MOST_PAIRS && h("a", { href: link({ app, id }) }, `${number(pairs.length - MOST_PAIRS)} more`));
+}
 
 /** Those in trouble come first. @param {Instance} instance @param {World} world */
 const rank = (instance, world) =>
@@ -159,7 +166,7 @@ export function Instances({ instances, world, isOneApplication }) {
       return known ? weightAndShare(known) : NONE;
     } }),
     ...only(instances.some((instance) => instance.metadata.some(hasNoColumn)),
-      { title: "Metadata", name: "metadata", cell: metadata }),
+      { title: "Metadata", name: "metadata", cell: (instance) => metadata(instance, address.filter) }),
     { title: "Address", name: "address", order: orderBy("address"),
       cell: ({ addresses, host, origin }) => (origin !== "" || host === address.host ? foreign(addresses[0])
         : h("a", { href: hostLink(host), title: "Show this host" }, foreign(addresses[0]))) },
@@ -167,7 +174,8 @@ export function Instances({ instances, world, isOneApplication }) {
     ...only(isOneApplication && instances.some(({ cluster }) => cluster !== ""),
       { title: "Cluster", name: "cluster", cell: ({ cluster }) => foreign(cluster || NONE) }),
     ...only(isOneApplication,
-      { title: "Last renewal", name: "renewed", cell: (instance) => renewed(instance, leases.get(instance.id), world) },
+      { title: "Last heartbeat", name: "renewed",
+        cell: (instance) => renewed(instance, leases.get(instance.id), world) },
       leaseColumn("Home node", "home"),
       leaseColumn("Protocol", "protocol"),
       leaseColumn("Registered by", "registeredBy")),
@@ -175,7 +183,7 @@ export function Instances({ instances, world, isOneApplication }) {
   const by = (isOneApplication && address.sort) || "status";
   const byName = useMemo(() => instances.toSorted(orderBy("name")), [instances]);
   const ordered = useMemo(() => sorted(byName, columns, by), [byName, by, world.marks]);
-  const [shown, pages] = usePages(ordered, JSON.stringify(address));
+  const [shown, pages] = usePages(ordered, "instances");
   const leases = useLeases(isOneApplication ? shown : []);
   const traffic = useTraffic(isOneApplication ? shown : []);
   if (shown.some((instance) => mayChangeInstance(world.identity, instance))) {

@@ -38,10 +38,12 @@ function whoCalls({ calledBy = [], callers }, isListed) {
  * @param {Callers | null} props.callers
  * @param {import("./callers.js").IsListed} props.isListed
  * @param {number} props.now
+ * @param {Child} props.retire the button, if the user may retire the application
  */
-export function OutageStory({ trouble, outage, callers, isListed, now }) {
+export function OutageStory({ trouble, outage, callers, isListed, now, retire }) {
   const { name: app, verdict, since, reason, flapping } = trouble;
   const { story = [], sharedHost: host, sharedZone: zone } = outage ?? {};
+  const next = outage?.next ?? (outage && trouble.up === 0 && "Start an instance, and see whether it registers.");
   return h("section", { id: "outage", class: `notice ${toneOf(verdict)}`, "aria-label": "Outage" },
     h("b", null, capital(plain(verdict)), since && ` since ${time(since, now)}, for ${age(since, now)}`,
       `: ${printable(reason)}.`),
@@ -50,14 +52,17 @@ export function OutageStory({ trouble, outage, callers, isListed, now }) {
       flapping.length === 1 ? " keeps" : " keep", " failing and returning."),
     story.length > 0 && h("span", null, foreign(withLocalTimes(story.join(" "), now))),
     callers && whoCalls(callers, isListed),
+    next && h("span", { id: "next" }, h("strong", null, "Next: "), foreign(next)),
     (host || zone) && h("span", { class: "places" },
       host && h("a", { href: hostLink(host) }, "Show host ", foreign(host)),
-      zone && h("a", { href: link({ view: "hosts", zone }) }, "Show zone ", foreign(zone))));
+      zone && h("a", { href: link({ view: "hosts", zone }) }, "Show zone ", foreign(zone))),
+    retire && h("span", { class: "places" },
+      "If the application is no longer needed, retire it. That ends this outage and its alert.", retire));
 }
 
 /** @param {{outage: Outage, now: number}} props */
 export function LostInstances({ outage: { app, lost, lostCount }, now }) {
-  const [shown, pages] = usePages(lost, app, LOST_ON_A_PAGE);
+  const [shown, pages] = usePages(lost, "lost", LOST_ON_A_PAGE);
   /** @type {import("./basics.js").Column<Outage["lost"][number]>[]} */
   const columns = [
     { title: "Instance", name: "name", cell: ({ id }) => h("a", { href: link({ app, id }) }, foreign(id)) },

@@ -70,7 +70,7 @@ function nameOf(rule) {
 
 /** @param {{rules: Rule[], world: World}} props */
 export function RuleTable({ rules, world }) {
-  const [shown, pages] = usePages(rules, rules[0]?.since, ROWS);
+  const [shown, pages] = usePages(rules, "rules", ROWS);
   /** @type {import("./basics.js").Column<Rule>[]} */
   const columns = [
     { title: "Rule", name: "name", cell: nameOf },

@@ -43,7 +43,8 @@ export function Application({ world }) {
   /** @type {import("../data/requests.js").Polled<Changes>} */
   const { value, failure } = usePolled(withQuery(inNamespace("page/changes"), { app }));
   const group = instances.find((instance) => instance.group)?.group;
-  const up = health.total === 0 ? "no instances" : `${number(health.up)} of ${number(health.total)} up`;
+  const up = health.total === 0 ? "no instances"
+    : `${number(health.up)}${health.up < health.total ? ` of ${number(health.total)}` : ""} up`;
   const summary = [up, ...health.notes, ...(group ? [`Nacos group ${printable(group)}`] : [])].join(" · ");
   const failover = world.cluster.value?.failovers.find((each) => each.namespace === namespace() && each.app === app);
   const listsOwn = instances.some(({ origin }) => origin === "");
@@ -60,11 +61,12 @@ export function Application({ world }) {
       ...originMarks(instances),
       h("span", { id: "summary", class: "quiet" }, summary),
       mayChange(world.identity, app) && h("span", { class: "buttons" },
-        trouble?.up === 0 && mayOperate(world.identity) && button("Retire", () => world.ask(retire(app))),
         held.length > 0 && button("Remove held instances", () => world.ask(release(app, held))),
         listsOwn && setValuesButton(world, app, null),
         newEntryButton(world))),
-    trouble && h(OutageStory, { trouble, outage, callers: callers.value, isListed, now: world.now }),
+    trouble && h(OutageStory, { trouble, outage, callers: callers.value, isListed, now: world.now,
+      retire: trouble.up === 0 && mayChange(world.identity, app) && mayOperate(world.identity) &&
+        button("Retire", () => world.ask(retire(app))) }),
     h(RuleTable, { rules, world }),
     !isFlapping && losses,
     lender && h(OwnInstances, { app, origin: lender, failover, world }),
@@ -78,6 +80,6 @@ export function Application({ world }) {
       value === null ? pending(failure)
         : value.changes.length === 0 ? empty("No node remembers a change.")
           : changeTable(value.changes.slice(0, MOST_CHANGES), world.now, ["id"])),
-    mayOperate(world.identity) && h(CallersOf, { app, callers, isListed }),
+    mayOperate(world.identity) && h(CallersOf, { callers, isListed }),
     h(Gone, { world, except: outage?.lost.map(({ id }) => id) }));
 }

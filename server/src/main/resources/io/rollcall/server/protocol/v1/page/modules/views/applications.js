@@ -72,7 +72,7 @@ export function Applications({ world }) {
     const names = new Set(filtered.found.map(({ app }) => app));
     return sorted(all.filter((each) => names.has(each.name) || matchesByName(each, world)), columns, by);
   }, [all, filtered]);
-  const [shown, pages] = usePages(rows, JSON.stringify(address));
+  const [shown, pages] = usePages(rows, "applications");
   const troubled = all.filter(({ trouble }) => trouble).length;
   const isSearch = address.filter.trim() !== "";
   const summary = isFiltered(address)

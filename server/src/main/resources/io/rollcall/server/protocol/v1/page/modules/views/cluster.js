@@ -22,13 +22,18 @@ const ago = (millis) => (typeof millis === "number" ? `${duration(millis / 1000)
 /** Returns each node, and each address at which none has answered. @param {Cluster} cluster @returns {Member[]} */
 function membersOf(cluster) {
   const peers = cluster.peers.filter((peer) => peer.link !== "SELF" && peer.link !== "DUPLICATE");
+  // After a restart, the node cannot tell which of several stopped nodes has which address.
+  const nameless = peers.filter((peer) => peer.node === null && peer.link === "DOWN");
+  const unlinked = cluster.nodes.filter((node) => !node.self && !peers.some((peer) => peer.node === node.name));
+  const stopped = nameless.length > 1 && nameless.length === unlinked.length ? nameless : [];
   const known = cluster.nodes.map((node) => {
     const peer = peers.find((each) => each.node === node.name);
     const own = cluster.ready ? "UP" : "NOT_READY";
-    return { name: node.name, isSelf: node.self, node, peer, link: node.self ? own : (peer?.link ?? "NO_ADDRESS") };
+    const other = peer?.link ?? (stopped.length > 0 ? "DOWN" : "NO_ADDRESS");
+    return { name: node.name, isSelf: node.self, node, peer, link: node.self ? own : other };
   });
   const others = peers
-    .filter((peer) => !known.some((member) => member.peer === peer))
+    .filter((peer) => !stopped.includes(peer) && !known.some((member) => member.peer === peer))
     .map((peer) => ({ name: peer.node ?? peer.address, isSelf: false, peer, link: peer.link }));
   return [...known, ...others].map((member) => ({ ...member, tone: toneOfLink(member.link) }));
 }
@@ -52,7 +57,7 @@ function nodes(cluster, summaries) {
   return card("nodes", "Nodes", cluster.alone ? "This node runs alone." : printable(cluster.mesh.summary),
     h("div", { class: "beside" }, picture(members, summaries), table(columns, members, ({ name }) => name)),
     members.length > 1 && h("footer", { class: "remark" },
-      "An instance renews at one node, its home. The other nodes list a copy of it."));
+      "An instance sends its heartbeats to one node, its home. The other nodes list a copy of it."));
 }
 
 /** @param {Raft | null} raft @param {import("../data/health.js").Problem | undefined} worst */
@@ -98,11 +103,11 @@ function eurekaServers({ peers, onlyThroughEureka }) {
   const columns = [
     { title: "Server", name: "name", cell: ({ address }) => foreign(address) },
     { title: "State", name: "link", cell: (peer) => state(toneOfLink(peer.link), capital(plain(peer.link))) },
-    { title: "Last answer", name: "heard", cell: (peer) => ago(peer.acknowledgedMillisAgo) },
+    { title: "Last response", name: "heard", cell: (peer) => ago(peer.acknowledgedMillisAgo) },
     { title: "Writes to send", name: "number", cell: ({ queued }) => number(queued) },
   ];
   return peers.length > 0 && card("eureka", "Eureka servers",
-    `${count(onlyThroughEureka, "instance renews", "instances renew")} only at these servers`,
+    `${count(onlyThroughEureka, "instance sends", "instances send")} heartbeats only to these servers`,
     table(columns, peers, ({ address }) => address));
 }
 
@@ -137,7 +142,7 @@ function heldInstances(world) {
       button("Remove", () => world.ask(release(app, heldOf(app))),
         { "aria-label": `Remove held instances of ${printable(app)}` }) },
   ];
-  return byApp.size > 0 && card("held", "Held instances", "listed without renewals",
+  return byApp.size > 0 && card("held", "Held instances", "suspected dead, but still listed",
     table(columns, [...byApp.keys()].sort(naturally), (app) => app));
 }
 

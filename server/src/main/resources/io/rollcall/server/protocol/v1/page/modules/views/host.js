@@ -5,9 +5,11 @@ import { useMemo } from "../lib/hooks.js";
 import { link } from "../data/address.js";
 import { hostOf, ownInstances, useUnlisted } from "../data/hosts.js";
 import { keyOf, normalized } from "../data/registry.js";
+import { inNamespace, usePolled, withQuery } from "../data/requests.js";
 import { rulesOf } from "../data/rules.js";
 import { capital, number } from "../data/words.js";
 import { card, empty, foreign, heading, pending, quiet, status, table, timeAndAge, usePages } from "../parts/basics.js";
+import { changeTable } from "../parts/changes.js";
 import { Instances } from "../parts/instances.js";
 import { RuleTable } from "../parts/rules.js";
 import { hostButtons } from "../parts/service.js";
@@ -17,7 +19,7 @@ import { hostState } from "./hosts.js";
 
 /** @param {{rows: Unlisted[], world: World}} props */
 function NotListed({ rows, world }) {
-  const [shown, pages] = usePages(rows, "");
+  const [shown, pages] = usePages(rows, "unlisted");
   /** @type {import("../parts/basics.js").Column<Unlisted>[]} */
   const columns = [
     { title: "Instance", name: "name", cell: ({ app, id }) => h("a", { href: link({ app, id }) }, foreign(id)) },
@@ -42,6 +44,9 @@ export function HostView({ world }) {
     const { listed, unlisted } = ownInstances(world.registry, value);
     return hostOf(name, listed.filter(({ hostNames }) => hostNames.includes(name)), unlisted, world);
   }, [world.version, world.marks, world.verdicts, world.rules, value]);
+  /** @type {import("../data/requests.js").Polled<Changes>} */
+  const history = usePolled(withQuery(inNamespace("page/changes"), { filter: name.slice(0, 200) }), 5000);
+  const [changes, pages] = usePages((history.value?.changes ?? []).filter((each) => each.host === name), "changes", 10);
   const summary = [`${number(host.up)} of ${number(host.total)} up`, ...host.notes()].join(" · ");
   return h(Fragment, null,
     h("nav", { class: "path", "aria-label": "Path" }, h("a", { href: link({ view: "hosts" }) }, "Hosts")),
@@ -52,6 +57,8 @@ export function HostView({ world }) {
     h(RuleTable, { rules: rulesOf(host.instances, world.rules, (rule) => rule.host === name), world }),
     host.unlisted.length > 0 && h(NotListed, { rows: host.unlisted, world }),
     host.instances.length > 0 && h(Instances, { instances: host.instances, world, isOneApplication: false }),
+    changes.length > 0 &&
+      card("changes", "Recent changes", "newest first", changeTable(changes, world.now, ["app", "id"]), pages),
     host.instances.length + host.unlisted.length === 0 && h("section", { class: "card" },
       value === null ? pending(failure) : empty("No instance of this namespace has this host name or IP address.")));
 }

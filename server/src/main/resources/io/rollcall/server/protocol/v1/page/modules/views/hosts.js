@@ -64,7 +64,7 @@ export function Hosts({ world }) {
   const by = address.sort || "health";
   const sorting = { by, choose: (/** @type {string} */ sort) => refine({ sort }) };
   const rows = useMemo(() => sorted(matching(all, world), columns, by), [all, address]);
-  const [shown, pages] = usePages(rows, JSON.stringify(address));
+  const [shown, pages] = usePages(rows, "hosts");
   const troubled = rows.filter(({ failures }) => failures > 0).length;
   const isSearch = address.filter.trim() + address.zone !== "";
   const summary = (isSearch ? `Found ${number(rows.length)} of ` : "") + count(all.length, "host")

@@ -62,7 +62,7 @@ function details(instance, lease, traffic, world) {
     ["Nacos group", known(instance.group)],
     ["Nacos cluster", known(instance.cluster)],
     ["Mode", capital(instance.mode)],
-    ["Last renewal", instance.mode === "ephemeral" &&
+    ["Last heartbeat", instance.mode === "ephemeral" &&
       [renewed(instance, lease, world), !!left && quiet(`, ${duration(left)} left`)]],
     ["Home node", known(lease?.home)],
     ["Protocol", known(lease?.protocol)],

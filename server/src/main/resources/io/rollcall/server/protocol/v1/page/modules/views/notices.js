@@ -24,9 +24,9 @@ export function connectionOf(failure, isLoaded) {
   return { tone: "warn", word: failure.status === 503 ? "Not ready" : "Refused" };
 }
 
-/** Returns links to this view at the other nodes. @param {Cluster | null} cluster */
+/** Returns links to this view at the other nodes that have answered last. @param {Cluster | null} cluster */
 const otherNodes = (cluster) => (cluster?.peers ?? [])
-  .filter((peer) => peer.link !== "SELF" && peer.link !== "DUPLICATE" && /^https?:\/\//.test(peer.address))
+  .filter((peer) => ["UP", "ONE_WAY"].includes(peer.link) && /^https?:\/\//.test(peer.address))
   .sort((a, b) => Number(b.link === "UP") - Number(a.link === "UP"))
   .map(({ node, address }) =>
     h("a", { href: `${address.replace(/\/$/, "")}/${location.hash}` }, foreign(node ?? address)));

@@ -2,21 +2,27 @@
 
 import { Fragment, h } from "../lib/preact.js";
 import { useEffect, useLayoutEffect, useRef, useState } from "../lib/hooks.js";
-import { toneOf } from "../data/health.js";
-import { STATUSES } from "../data/registry.js";
+import { groupWords, toneOf } from "../data/health.js";
+import { GROUPS, STATUSES } from "../data/registry.js";
 import { inNamespace, usePolled } from "../data/requests.js";
-import { capital, number, plain } from "../data/words.js";
+import { capital, number } from "../data/words.js";
 import { card, empty, heading, pending, quiet } from "../parts/basics.js";
 
-/** @typedef {{label: string, tone: Tone, value: (sample: Sample) => number}} Line */
+/** @typedef {{label: string, tone: Tone, isDashed?: boolean, value: (sample: Sample) => number}} Line */
 /** @typedef {{id: string, title: string, unit: string, lines: Line[]}} Chart */
+
+/** Has a line for each state that any instance had. @param {Sample[]} samples @returns {Chart} */
+const instancesChart = (samples) => ({
+  id: "plot-instances", title: "Instances", unit: "by state",
+  lines: GROUPS.filter((group) => group === "UP" || samples.some(({ statuses }) => statuses[group] > 0))
+    .map((group) => ({ label: capital(groupWords(group)), tone: toneOf(group), isDashed: !STATUSES.includes(group),
+      value: ({ statuses }) => statuses[group] ?? 0 })),
+});
 
 /** @type {Chart[]} */
 const CHARTS = [
-  { id: "plot-instances", title: "Instances", unit: "by status", lines: STATUSES.map((status) => (
-    { label: capital(plain(status)), tone: toneOf(status), value: ({ statuses }) => statuses[status] ?? 0 })) },
-  { id: "plot-renewals", title: "Renewals", unit: "per minute, from clients of this node",
-    lines: [{ label: "Renewals", tone: "info", value: ({ renewals }) => renewals }] },
+  { id: "plot-renewals", title: "Heartbeats", unit: "per minute, from clients of this node",
+    lines: [{ label: "Heartbeats", tone: "info", value: ({ renewals }) => renewals }] },
   { id: "plot-changes", title: "Changes", unit: "per minute",
     lines: [{ label: "Changes", tone: "info", value: ({ changes }) => changes }] },
   { id: "plot-lag", title: "Replication lag", unit: "age in ms of the oldest write that a peer lacks",
@@ -49,8 +55,9 @@ function options({ lines }, width) {
     // Without a cursor, the legend shows the newest values.
     series: [
       { label: "Time", value: (plot, at) => clock(at ?? plot.data[0].at(-1)) },
-      ...lines.map(({ label, tone }, index) => /** @type {import("uplot").Series} */ ({
+      ...lines.map(({ label, tone, isDashed }, index) => /** @type {import("uplot").Series} */ ({
         label, stroke: colour(tone), width: 1.5, points: { show: false },
+        dash: isDashed ? [6, 4] : [],
         fill: index === 0 ? `${colour(tone)}1a` : undefined,
         value: (plot, value) => number(value ?? plot.data[index + 1].at(-1)),
       })),
@@ -78,7 +85,7 @@ function Plot({ chart, samples }) {
       sizes.disconnect();
       made.destroy();
     };
-  }, [isDark]);
+  }, [isDark, chart.lines.map(({ label }) => label).join()]);
   useEffect(() => plot.current?.setData(data()), [samples]);
   return card(chart.id, chart.title, chart.unit, h("div", { class: "plot" }, h("div", { ref: box })));
 }
@@ -94,5 +101,6 @@ export function Plots({ world }) {
     value === null ? pending(failure)
       : value.samples.length < 2 ? empty("This node has just started. The plots begin in a few seconds.")
         : h("div", { class: "columns" },
-          charts.map((chart) => h(Plot, { key: chart.id, chart, samples: value.samples }))));
+          [instancesChart(value.samples), ...charts]
+            .map((chart) => h(Plot, { key: chart.id, chart, samples: value.samples }))));
 }
