@@ -148,13 +148,19 @@ public final class Coordinator implements Executor {
                 .toList();
     }
 
-    /** Refuses a request that would replace or end a rule of another login, or one with another reason. */
-    void requireOwn(MaintenanceRequest request) {
+    /**
+     * Refuses a request that would replace or end a rule of another login, or one with another reason.
+     *
+     * @param ends true for {@code off}, which may omit the reason if it comes from the address that has set the rule
+     */
+    void requireOwn(MaintenanceRequest request, boolean ends) {
         String reason = request.terms().reason();
-        String login = MaintenanceRule.loginOf(request.caller().author());
+        String author = request.caller().author();
+        String login = MaintenanceRule.loginOf(author);
         for (MaintenanceRule rule : rules.active().withConditionsOf(request.selector())) {
             boolean hasOtherLogin = !login.isEmpty() && !rule.login().isEmpty() && !login.equals(rule.login());
-            boolean hasOtherReason = !reason.equals(rule.reason());
+            boolean mayOmitReason = ends && !author.isEmpty() && author.equals(rule.author());
+            boolean hasOtherReason = !reason.equals(rule.reason()) && !(mayOmitReason && reason.isEmpty());
             if ((hasOtherLogin || hasOtherReason) && request.controls(rule.target()) && !request.has(Flag.TAKE_OVER)) {
                 throw new ProblemException(
                         ProblemCode.FOREIGN_RULE,

@@ -124,7 +124,7 @@ final class OffOperation implements Coordinator.Operation {
     private CompletionStage<Progress> advance(Set<InstanceKey> passed) {
         Selection selection = select();
         List<MaintenanceRule> rules = openRules(selection);
-        coordinator.requireOwn(request);
+        coordinator.requireOwn(request, true);
         ReturnCheck check = rules.isEmpty() || request.has(Flag.FORCE) ? null : check(selection, rules, passed);
         if (request.has(Flag.DRY_RUN)) {
             return CompletableFuture.completedFuture(Optional.ofNullable(check)

@@ -91,7 +91,7 @@ final class OnOperation implements Coordinator.Operation {
             requireRule();
         }
         if (!isReadOnly) {
-            coordinator.requireOwn(request);
+            coordinator.requireOwn(request, false);
             Selection selection = select();
             if (coordinator.active(targets).isEmpty() && selection.matches().isEmpty()) {
                 requireAnnounced(selection);

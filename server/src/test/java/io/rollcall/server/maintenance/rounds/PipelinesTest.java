@@ -199,6 +199,17 @@ class PipelinesTest {
     }
 
     @Test
+    void only_the_address_that_has_set_a_rule_may_omit_its_reason() {
+        node.post("/api/v1/maintenance/on?host=web-9&expect=0&reason=kernel&wait=0s", "")
+                .expect(429);
+
+        expect("off host=web-9 force", "FOREIGN_RULE", "'kernel'");
+        node.post("/api/v1/maintenance/off?host=web-9&force=true&wait=0s&reason=patch", "")
+                .expect(409);
+        node.post("/api/v1/maintenance/off?host=web-9&force=true&wait=0s", "").expect(200);
+    }
+
+    @Test
     void a_pipeline_leaves_the_rule_of_another_login_without_any_reason(@TempDir Path folder) {
         try (LocalNode secured = new AccessList(folder)
                 .add("ann", "operate")
