@@ -29,7 +29,7 @@ public final class NamespaceEvictor {
     static final Duration WINDOW = Duration.ofSeconds(60);
 
     private static final String KEPT_REASON = "self-preservation.longest-hold has removed others; these stay until that"
-            + " time is over for them and their application has an instance that renews";
+            + " time is over for them and their application has a healthy instance";
 
     private final LeaseBook book;
     private final boolean selfPreservation;
@@ -207,7 +207,7 @@ public final class NamespaceEvictor {
         return isTooMany(going, vouched)
                 ? leases + ". Self-preservation evicts no more than " + Math.max(ALWAYS, (int) (vouched * SHARE))
                         + " in that time, because a network fault is the more likely cause"
-                : leases + ". Other held instances have just renewed, so these get time for one more renewal";
+                : leases + ". Other held instances have just recovered, so these get time for one more heartbeat";
     }
 
     /** Reports the overdue leases as held, if there are any. */

@@ -220,7 +220,7 @@ public final class Registry {
             history.add(
                     key,
                     EventType.CONFLICT,
-                    "has an older lastDirtyTimestamp at a Eureka server, whose renewal was answered with 409",
+                    "has an older lastDirtyTimestamp at a Eureka server, whose heartbeat got the response 409",
                     caller.author());
         }
         return isPersistent ? new Outcome.Done() : outcome;

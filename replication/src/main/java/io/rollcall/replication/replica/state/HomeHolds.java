@@ -259,7 +259,7 @@ public final class HomeHolds {
         return state.stays().has(home)
                 ? "clients of node " + home.name() + " have not returned since a restart, but may still retry"
                 : "node " + home.name() + " stopped at " + since(home)
-                        + ", and some of its clients have not renewed since, but may still retry";
+                        + ", and some of its clients have sent no heartbeat since, but may still retry";
     }
 
     private Instant since(NodeId home) {

@@ -153,7 +153,7 @@ class SelfPreservationTest {
         live(20, 20, 300);
         live(20, 4, INTERVAL);
         assertThat(node.replica.size()).isEqualTo(20);
-        assertThat(node.replica.expiry().protection().reason()).contains("have just renewed");
+        assertThat(node.replica.expiry().protection().reason()).contains("have just recovered");
         live(20, 4, 2 * INTERVAL);
         assertThat(node.replica.size()).isEqualTo(16);
         assertThat(node.replica.expiry().protection().active()).isFalse();

@@ -159,7 +159,7 @@ public final class EvictCommand extends NodeCommand {
         if (preview.cutOff()) {
             console.err()
                     .println(
-                            "rollcall: this node is cut off from most nodes, so these instances may renew there; name another node with --at");
+                            "rollcall: this node is cut off from most nodes, so these instances may send their heartbeats there; name another node with --at");
         }
         if (!preview.otherNamespaces().isEmpty()) {
             console.err()
@@ -169,12 +169,14 @@ public final class EvictCommand extends NodeCommand {
         }
         if (preview.silentNodes() == SilentNodes.INCLUDED
                 && !preview.applications().isEmpty()) {
-            console.err().println("rollcall: the instances of a silent or stopped node return if they still renew");
+            console.err()
+                    .println(
+                            "rollcall: the instances of a silent or stopped node return if they still send heartbeats");
         }
         preview.applications().stream()
                 .filter(app -> app.losesLast() && app.living() > 0 && preview.silentNodes() == SilentNodes.INCLUDED)
                 .forEach(app -> console.err()
-                        .println("rollcall: all living instances of " + name(app)
+                        .println("rollcall: all healthy instances of " + name(app)
                                 + " are at a silent or stopped node, so they go too when their leases end"));
         String advice =
                 switch (preview.silentNodes()) {

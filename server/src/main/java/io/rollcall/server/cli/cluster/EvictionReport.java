@@ -49,7 +49,7 @@ record EvictionReport(List<Name> removed, List<Name> renewed, List<Name> stillHe
 
     void print(PrintWriter out) {
         out.println("Removed " + Words.counted(removed.size(), "instance") + ".");
-        print("Renewed meanwhile", renewed, out);
+        print("Recovered meanwhile", renewed, out);
         print("Still held", stillHeld, out);
         if (!notReached.isEmpty()) {
             out.println("Nodes not reached: " + Words.printable(String.join(", ", notReached)) + "."

@@ -86,7 +86,8 @@ record FileCheck(Config config) implements Check {
         }
         if (!Files.isDirectory(existing) || !Files.isWritable(existing)) {
             found.add(Finding.problem(
-                    (hasStore ? "Persistent entries" : "The last list") + " cannot be stored in " + given + ", because "
+                    (hasStore ? "Persistent entries" : "The saved registry") + " cannot be stored in " + given
+                            + ", because "
                             + (Files.isDirectory(existing)
                                     ? "user " + System.getProperty("user.name") + " may not write to " + existing
                                     : existing + " is no directory")

@@ -12,7 +12,7 @@ record DeploymentWarnings(Console console) {
                 .filter(verdict -> verdict.up() == 0)
                 .ifPresent(
                         verdict -> console.warn(
-                                "no living instance of " + app
+                                "no healthy instance of " + app
                                         + " is left; for deployments, use rollcall maintenance on, which refuses to take the last one"));
     }
 

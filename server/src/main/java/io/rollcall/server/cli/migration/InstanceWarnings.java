@@ -96,13 +96,13 @@ final class InstanceWarnings {
             found.add("its lease of " + duration + " s is longer than lease.longest allows (24h)");
         }
         if (duration < interval) {
-            found.add("it renews each " + interval + " s and its lease is " + duration
+            found.add("it sends a heartbeat each " + interval + " s and its lease is " + duration
                     + " s: a Eureka server doubles that, Rollcall does so with lease.eureka-double only");
         }
         long renewedAt = shown.registration().renewedAt();
         long silent = (now.toEpochMilli() - renewedAt) / 1_000;
         if (renewedAt > 0 && silent > duration) {
-            found.add("it has not renewed its lease of " + duration + " s for " + silent
+            found.add("its lease is " + duration + " s, but it has sent no heartbeat for " + silent
                     + " s: is it alive? The registry keeps it, for self-preservation perhaps");
         }
     }

@@ -66,7 +66,7 @@ final class HeapRules {
         if (use.usedBytes() > NEARLY_USED_UP * use.capacityBytes()) {
             long mib = Math.max(2 * heap.maxBytes() / MIB, HeapBudget.heapMibFor(use.usedBytes()));
             return Optional.of(Finding.problem(
-                    uses + " Beyond that, it refuses new ones.",
+                    uses + " Beyond that, it rejects new ones.",
                     "ROLLCALL_JAVA_OPTS=-Xmx" + mib + "m   (node " + node + ")"));
         }
         return share == Share.REGISTRY ? Optional.of(Finding.ok(uses)) : Optional.empty();

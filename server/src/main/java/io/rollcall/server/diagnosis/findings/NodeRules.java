@@ -207,7 +207,7 @@ public final class NodeRules {
                 .filter(room -> room == 0)
                 .map(
                         room -> Finding.problem(
-                                "The registry of node " + cluster.node() + " is full, so it refuses new instances.",
+                                "The registry of node " + cluster.node() + " is full, so it rejects new instances.",
                                 "Raise the setting 'limits.instances' at every node, or find the application with too many instances: rollcall ls"));
     }
 }

@@ -116,7 +116,7 @@ public final class RaftRules {
         return Optional.ofNullable(raft.disk())
                 .filter(RaftDocument.Disk::nearlyFull)
                 .map(disk -> Finding.problem(
-                        "The disk of node " + raft.self() + " is nearly full, so it refuses persistent writes.",
+                        "The disk of node " + raft.self() + " is nearly full, so it rejects persistent writes.",
                         "Free space in its data-dir before you restart it."));
     }
 

@@ -63,10 +63,11 @@ public final class InstanceStory {
                     + Words.time(facts.listed().leaseLeft()) + ".");
         }
         if (facts.isFromNacos()) {
-            story.add("A Nacos client registered it."
-                    + (facts.listed().isPersistent()
-                            ? ""
-                            : " The lease is renewed by the client's beats, or while its gRPC connection is open."));
+            story.add(
+                    "A Nacos client registered it."
+                            + (facts.listed().isPersistent()
+                                    ? ""
+                                    : " The lease is renewed by the client's heartbeats, or while its gRPC connection is open."));
         }
         if (facts.listed().onlyThroughEureka()) {
             story.add("It sends its heartbeats to a Eureka server, which passes them on.");

@@ -147,7 +147,7 @@ class EvictCommandTest {
         cluster.node("b").renew(back);
 
         assertThat(run("ops", "evict").expect(0).out().lines())
-                .endsWith("Removed 6 instances.", "Renewed meanwhile: SHOP dead-b0.");
+                .endsWith("Removed 6 instances.", "Recovered meanwhile: SHOP dead-b0.");
         assertThat(listed("SHOP")).containsOnly(2);
     }
 
@@ -191,7 +191,7 @@ class EvictCommandTest {
         fleet.pass(40);
 
         assertThat(run("ops", "evict --dry-run").expect(0).err())
-                .contains("this node is cut off from most nodes", "return if they still renew");
+                .contains("this node is cut off from most nodes", "return if they still send heartbeats");
     }
 
     @Test
@@ -227,7 +227,7 @@ class EvictCommandTest {
                         "public     CART         1       0",
                         "public     SHOP         2       1     dead-c0");
         assertThat(refused.err())
-                .contains("all living instances of CART in public are at a silent", "--take-last")
+                .contains("all healthy instances of CART in public are at a silent", "--take-last")
                 .doesNotContain("SHOP");
         fleet.pass(60);
         assertThat(listed("CART")).startsWith(1, 1);

@@ -74,7 +74,7 @@ class FileCheckTest {
 
         assertProblem(
                 new FileCheck(config(data, peers, secret)),
-                "The last list cannot be stored",
+                "The saved registry cannot be stored",
                 "--data-dir /var/lib/rollcall");
         assertNoProblem(new FileCheck(config(data, peers, secret, "remember=false")));
     }

@@ -40,7 +40,7 @@ class SameFindingsTest {
     void a_full_disk() {
         node.store.disk = new StoreStatus.Disk(1, 2, 0, false);
 
-        assertProblemEverywhere("The disk of node steered is nearly full, so it refuses persistent writes.");
+        assertProblemEverywhere("The disk of node steered is nearly full, so it rejects persistent writes.");
     }
 
     @Test
@@ -48,7 +48,7 @@ class SameFindingsTest {
         node.register("SHOP", "s-1");
         node.register("SHOP", "s-2");
 
-        assertProblemEverywhere("The registry of node a is full, so it refuses new instances.");
+        assertProblemEverywhere("The registry of node a is full, so it rejects new instances.");
     }
 
     @Test
@@ -59,7 +59,7 @@ class SameFindingsTest {
         node.budget.take(Share.CONNECTIONS, (mib << 20) + (1 << 19));
 
         assertProblemEverywhere("Node a uses " + mib + " of the " + (capacity >> 20)
-                + " MiB that its heap budget has for connections. Beyond that, it refuses new ones.");
+                + " MiB that its heap budget has for connections. Beyond that, it rejects new ones.");
     }
 
     @Test

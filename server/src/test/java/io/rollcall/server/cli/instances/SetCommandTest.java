@@ -110,6 +110,6 @@ class SetCommandTest {
     @Test
     void the_weight_0_warns_if_it_takes_the_last_instance() {
         assertThat(set("--where version=2 --weight 0").expect(0).err()).isEmpty();
-        assertThat(set("a --weight 0.0").expect(0).err()).contains("no living instance of ORDERS is left");
+        assertThat(set("a --weight 0.0").expect(0).err()).contains("no healthy instance of ORDERS is left");
     }
 }

@@ -99,7 +99,7 @@ class InstanceWarningsTest {
                 InstanceStatus.UNKNOWN, NOW - 900_000, NOW - 300_000, 0, 0, NOW, ActionType.ADDED, false);
 
         assertThat(only(new RegisteredInstance(up("ORDERS", "o").instance(), silent)))
-                .contains("has not renewed its lease of 90 s for 300 s");
+                .contains("lease is 90 s, but it has sent no heartbeat for 300 s");
     }
 
     @Test

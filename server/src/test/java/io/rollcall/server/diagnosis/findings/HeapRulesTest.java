@@ -46,7 +46,7 @@ class HeapRulesTest {
                 .contains(Finding.ok("Node a uses 79 of the 100 MiB that its heap budget has for instances."));
         assertThat(budget("connections", 81))
                 .contains(Finding.problem(
-                        "Node a uses 81 of the 100 MiB that its heap budget has for connections. Beyond that, it refuses new ones.",
+                        "Node a uses 81 of the 100 MiB that its heap budget has for connections. Beyond that, it rejects new ones.",
                         "ROLLCALL_JAVA_OPTS=-Xmx512m   (node a)"));
     }
 
