@@ -54,7 +54,7 @@ class CommandCostTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "why SHOP | Instances: N listed (UP up, 1 down)",
+                "why SHOP | Instances: N listed; UP up, 1 down",
                 "why SHOP z | SHOP z ",
                 "get SHOP z | status      down"
             })

@@ -46,7 +46,7 @@ class HeldInstancesTest {
             assertThat(out(node, "maintenance on --host dead --dry-run"))
                     .contains("dead-a0 held and skipped (no traffic)");
             assertThat(out(node, "get shop dead-a0")).contains("status held and skipped (no traffic)");
-            assertThat(out(node, "why shop")).contains("Instances: 12 listed (6 up, 6 held and skipped (no traffic)).");
+            assertThat(out(node, "why shop")).contains("Instances: 12 listed; 6 up, 6 held and skipped (no traffic).");
             assertThat(out(node, "why shop dead-a0"))
                     .startsWith("SHOP dead-a0 is held and skipped (no traffic), because it has sent no heartbeat")
                     .doesNotContain("still receives traffic", "still show");

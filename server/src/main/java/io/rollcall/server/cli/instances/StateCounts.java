@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 public final class StateCounts {
     static final String HELD = "held (suspected dead)";
     static final String SKIPPED = "held and skipped (no traffic)";
-    static final String REMEMBERED = "remembered";
+    static final String REMEMBERED = "remembered (no heartbeat yet)";
     static final String UNCHECKED = "with a check that cannot run";
 
     private final Map<String, Integer> groups = new LinkedHashMap<>();

@@ -118,7 +118,7 @@ record ApplicationReport(
         }
 
         private static String count(StateCounts counts) {
-            return "Instances: " + counts.total() + " listed (" + counts.describe() + ").";
+            return "Instances: " + counts.total() + " listed; " + counts.describe() + ".";
         }
     }
 

@@ -158,7 +158,7 @@ class ListCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UP, remembered", "DOWN, down"})
+    @CsvSource({"UP, remembered (no heartbeat yet)", "DOWN, down"})
     void a_remembered_instance_counts_once(InstanceStatus status, String group, @TempDir Path folder) {
         try (LocalNode restarted =
                 RestartedNodes.remembering(Instances.up("SHOP", "old").withStatus(status), folder)) {

@@ -184,7 +184,7 @@ class TrueCausesTest {
     void held_instances_count_apart() {
         node.holdTen();
 
-        assertThat(out("why", "held")).contains("Instances: 10 listed (10 held (suspected dead))");
+        assertThat(out("why", "held")).contains("Instances: 10 listed; 10 held (suspected dead)");
         assertThat(out("ls")).contains("10 held (suspected dead)");
     }
 
@@ -205,7 +205,8 @@ class TrueCausesTest {
             }
             assertThat(CommandRun.at(restarted, "ls", "ORDERS").out())
                     .contains("not since the restart, remembered for 80 s more");
-            assertThat(CommandRun.at(restarted, "why", "ORDERS").out()).contains("(1 remembered)");
+            assertThat(CommandRun.at(restarted, "why", "ORDERS").out())
+                    .contains("listed; 1 remembered (no heartbeat yet).");
             assertThat(restarted.json("/page.json").at("/remembered/0/id").asText())
                     .isEqualTo("o-1");
             assertThat(restarted

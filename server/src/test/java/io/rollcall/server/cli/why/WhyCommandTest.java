@@ -104,7 +104,7 @@ class WhyCommandTest {
                             "If it need not run any more: rollcall retire SHOP",
                             "If outages.required has its name, remove it there first. For a job, use outages.optional.",
                             "SHOP at node a now:",
-                            "- Instances: 1 listed (1 down).",
+                            "- Instances: 1 listed; 1 down.",
                             "Recent changes:",
                             "- TIME at a: s-1 registered",
                             "- TIME at a: s-2 registered",

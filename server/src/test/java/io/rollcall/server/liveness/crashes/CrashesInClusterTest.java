@@ -178,7 +178,7 @@ class CrashesInClusterTest {
         cluster.member("a").wake();
         fleet.pass(3);
         assertThat(CommandRun.at(cluster.node("a"), "why", "SHOP", "10.0.0.9").out())
-                .contains("renewed 25 s ago");
+                .contains("sent a heartbeat 25 s ago");
     }
 
     @Test

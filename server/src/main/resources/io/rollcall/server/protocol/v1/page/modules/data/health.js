@@ -14,7 +14,8 @@ const TONES = {
 
 /** The words of `rollcall ls`. @type {Record<string, string>} */
 const GROUP_WORDS = {
-  HELD: "held (suspected dead)", SKIPPED: "held and skipped (no traffic)", UNCHECKED: "with a check that cannot run",
+  HELD: "held (suspected dead)", SKIPPED: "held and skipped (no traffic)",
+  REMEMBERED: "remembered (no heartbeat yet)", UNCHECKED: "with a check that cannot run",
 };
 
 const ZEROS = Object.fromEntries(GROUPS.map((group) => [group, 0]));
