@@ -1,17 +1,25 @@
 package io.rollcall.client.settings;
 
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Parses durations such as {@code 500ms}, {@code 2h}, {@code 1m30s} and {@code PT1M}, in any letter case. */
+/** Parses durations such as {@code 500ms}, {@code 1.5h}, {@code 1m30s}, {@code 2 hours} and {@code PT1M}, in any letter case. */
 public final class Durations {
+    private static final String AMOUNT = "([0-9]{1,9}(?:\\.[0-9]{1,3})?) ?";
+
     /** One group for each of {@link #UNITS}. */
     private static final Pattern PARTS = Pattern.compile(
-            "(?=[0-9])(?:([0-9]{1,9})d ?)?(?:([0-9]{1,9})h ?)?(?:([0-9]{1,9})m ?)?(?:([0-9]{1,9})s ?)?(?:([0-9]{1,9})ms)?",
+            Stream.of("d|days?", "h|hrs?|hours?", "m|mins?|minutes?", "s|secs?|seconds?", "ms|milliseconds?")
+                    .map(unit -> "(?:" + AMOUNT + "(?:" + unit + ") ?)?")
+                    .collect(Collectors.joining("", "(?=[0-9])", "")),
             Pattern.CASE_INSENSITIVE);
 
     private static final List<ChronoUnit> UNITS =
@@ -31,8 +39,10 @@ public final class Durations {
         }
         Duration sum = Duration.ZERO;
         for (int i = 0; i < UNITS.size(); i++) {
-            String amount = parts.group(i + 1);
-            sum = amount == null ? sum : sum.plus(Long.parseLong(amount), UNITS.get(i));
+            long thousandths = new BigDecimal(Objects.requireNonNullElse(parts.group(i + 1), "0"))
+                    .movePointRight(3)
+                    .longValue();
+            sum = sum.plus(UNITS.get(i).getDuration().dividedBy(1_000).multipliedBy(thousandths));
         }
         return sum;
     }

@@ -2,6 +2,7 @@ package io.rollcall.server.liveness;
 
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.platform.StoredName;
@@ -20,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The guard of the last instance, for maintenance and eviction. Callers find instances by their application or by a
+ * The guard of the last instance, for maintenance, eviction and the web UI. Callers find instances by their application or by a
  * virtual address, so each of these names needs a survivor. Thread-safe.
  *
  * @param survives whether a living instance of this cluster stays in service. A ready pod always does
@@ -32,7 +33,15 @@ public record Survivors(RegistryCore core, Predicate<LiveInstance> survives, Lis
      *
      * @param virtualAddress in lower case; empty if the whole application has no survivor
      */
-    public record Loss(Optional<String> virtualAddress) {}
+    public record Loss(Optional<String> virtualAddress) {
+        /** Joins an application and one of its virtual addresses. */
+        public static final String AT = " at the virtual address ";
+
+        public String describe(String application) {
+            return application
+                    + virtualAddress.map(name -> AT + Excerpt.of(name)).orElse("");
+        }
+    }
 
     /** Returns the loss if these instances of an application get no more calls. */
     public Optional<Loss> lossBy(StoredName application, List<LiveInstance> taken) {

@@ -88,7 +88,7 @@ public final class AddressGuard {
                 .map(why -> refuse(instance, why, caller.author()));
     }
 
-    private static boolean hasAddressOf(@Nullable LiveInstance stored, Instance instance) {
+    static boolean hasAddressOf(@Nullable LiveInstance stored, Instance instance) {
         if (stored == null) {
             return false;
         }

@@ -3,6 +3,7 @@ package io.rollcall.server.registry;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.Port;
 import io.rollcall.client.model.RegisteredInstance;
 import io.rollcall.client.model.Registration;
 import io.rollcall.replication.replica.request.RegistrationKind;
@@ -63,6 +64,25 @@ public sealed interface Change {
             return instance.key();
         }
 
+        @Override
+        public Mode mode() {
+            return Mode.PERSISTENT;
+        }
+    }
+
+    /**
+     * Changes the address or the registered metadata of a persistent entry. All else stays, as does each part that is null.
+     *
+     * @param metadata null removes an entry
+     */
+    record Edit(
+            InstanceKey key,
+            @Nullable String hostName,
+            @Nullable String ipAddr,
+            @Nullable Port port,
+            Map<String, @Nullable String> metadata,
+            Precondition precondition)
+            implements Change {
         @Override
         public Mode mode() {
             return Mode.PERSISTENT;

@@ -2,6 +2,7 @@ package io.rollcall.server.registry;
 
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.WritableText;
 import io.rollcall.replication.lease.ImportMark;
@@ -20,8 +21,10 @@ import io.rollcall.server.registry.persistent.EntryValues;
 import io.rollcall.server.registry.persistent.StoredEntry;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +68,8 @@ record EntryChanges(Replica replica, EntryProposals proposals, InstanceHistory h
             return state.with(RegistrarMarks.keptFrom(
                             state.registered(), amend.instance().withMoreMetadata(headers)))
                     .with(status.registered(amend.instance().status(), InstanceStatus.UNKNOWN, true));
+        } else if (change instanceof Change.Edit edit) {
+            return state.with(patched(edit, state.registered(), caller));
         } else if (change instanceof Change.SetOverride set) {
             return state.withNewOverride(status.overridden(set.status()));
         } else if (change instanceof Change.ClearOverride) {
@@ -91,6 +96,47 @@ record EntryChanges(Replica replica, EntryProposals proposals, InstanceHistory h
             return edited(put.weight(), state.with(withMetadata(put.pairs(), state.registered())), "");
         }
         throw new IllegalArgumentException("not a change of a persistent entry: " + change);
+    }
+
+    /** A caller who changes the address or the check becomes the registrar, so {@code health.allow} applies to that caller. */
+    private Instance patched(Change.Edit edit, Instance before, Caller caller) {
+        Map<String, String> metadata = new LinkedHashMap<>(before.metadata());
+        edit.metadata().forEach((name, value) -> metadata.compute(name, (any, old) -> value));
+        Instance after = new Instance(
+                before.key(),
+                true,
+                Objects.requireNonNullElse(edit.hostName(), before.hostName()),
+                Objects.requireNonNullElse(edit.ipAddr(), before.ipAddr()),
+                before.status(),
+                Objects.requireNonNullElse(edit.port(), before.port()),
+                before.securePort(),
+                before.dataCenter(),
+                before.lease(),
+                metadata,
+                before.links(),
+                before.vips(),
+                before.labels(),
+                before.lastDirtyTimestamp());
+        boolean moves = !Permissions.addresses(before).equals(Permissions.addresses(after));
+        if (moves && Marks.isOfNacos(metadata)) {
+            throw new InvalidInstanceException(
+                    "Nacos clients identify an instance by its address, so add a new entry and remove this one");
+        }
+        if (moves || !CheckMetadata.hasSameTarget(before.metadata(), metadata)) {
+            // Otherwise the caller could have a password sent to a server of their own.
+            metadata.keySet().stream()
+                    .filter(name ->
+                            CheckMetadata.isHeader(name) && !edit.metadata().containsKey(name))
+                    .findFirst()
+                    .ifPresent(name -> {
+                        throw new InvalidInstanceException("the check sends a stored header only to its present"
+                                + " target; give the value of " + name + " again, or remove that header");
+                    });
+        }
+        proposals.admitGrown(before, after);
+        return moves || edit.metadata().keySet().stream().anyMatch(CheckSpec::isSetting)
+                ? RegistrarMarks.of(caller, after)
+                : RegistrarMarks.keptFrom(before, after);
     }
 
     private InstanceState registered(Change.Register register, InstanceState state, Caller caller) {
@@ -138,12 +184,11 @@ record EntryChanges(Replica replica, EntryProposals proposals, InstanceHistory h
     }
 
     /**
-     * Applies an edit. Metadata that cannot be stored as operator values goes into the registered metadata. If the edit
-     * removes a name that has no operator value, the name is removed from the registered metadata instead. Many
-     * persistent entries have no client that could register again without it.
+     * Applies an edit. Metadata that cannot be stored as operator values goes into the registered metadata. Only a Nacos
+     * update removes registered metadata, and only if the name has no operator value.
      */
     private InstanceState edited(ValueEdit edit, InstanceState state, String author) {
-        Set<String> unregistered = new HashSet<>(edit.removed());
+        Set<String> unregistered = new HashSet<>(edit.lingers() ? edit.removed() : Set.of());
         state.values().forEach(value -> unregistered.remove(value.name()));
         Instance registered = Marks.without(state.registered(), unregistered);
         Map<String, String> surplus = edit.surplus(state.values());

@@ -156,9 +156,11 @@ public final class Permissions {
     }
 
     static boolean hasSameAddresses(@Nullable LiveInstance present, Instance incoming) {
-        Function<Instance, List<?>> addresses =
-                each -> List.of(each.vips(), each.hostName(), each.ipAddr(), each.port(), each.securePort());
-        return present != null && addresses.apply(present.encoded().instance()).equals(addresses.apply(incoming));
+        return present != null && addresses(present.encoded().instance()).equals(addresses(incoming));
+    }
+
+    static List<?> addresses(Instance instance) {
+        return List.of(instance.vips(), instance.hostName(), instance.ipAddr(), instance.port(), instance.securePort());
     }
 
     private @Nullable String whyNot(Caller caller, InstanceKey key) {

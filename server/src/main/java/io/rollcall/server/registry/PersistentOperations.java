@@ -80,7 +80,7 @@ final class PersistentOperations {
         EntryEdit.Step step = before -> changes.apply(change, before, caller);
         Function<Instance, Command> create = first -> Command.register(first, Expected.ABSENT);
         Supplier<Outcome> edit = () -> edit(key, expected, create, step, caller);
-        return change instanceof Change.Register || change instanceof Change.SetValues
+        return change instanceof Change.Register || change instanceof Change.SetValues || change instanceof Change.Edit
                 ? ifCheckCanRun(key, step, edit)
                 : edit.get();
     }

@@ -4,8 +4,10 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.model.InvalidInstanceException;
+import io.rollcall.client.model.internal.HostAndPort;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.raft.entry.PersistentEntry;
+import io.rollcall.replication.lease.ImportMark;
 import io.rollcall.replication.lease.Protection;
 import io.rollcall.replication.replica.LeaseReport;
 import io.rollcall.replication.replica.Replica;
@@ -139,6 +141,9 @@ public final class Registry {
         if (caller.isEurekaServer()) {
             return fromEurekaServer(register, caller);
         }
+        if (!ImportMark.isOn(register.incoming())) {
+            requireUsableHost(register.incoming().instance());
+        }
         if (mode(register) == Mode.PERSISTENT) {
             return persistent.apply(register, caller);
         }
@@ -158,6 +163,17 @@ public final class Registry {
             entries.admitted(instance, history.now(), replica);
         }
         return outcome;
+    }
+
+    /**
+     * Throws if both the host name and the IP address include a port. One usable field is enough, because callers that read
+     * it reach the instance. A listed instance may keep its address, so that an upgrade removes none.
+     */
+    public void requireUsableHost(Instance instance) {
+        if (HostAndPort.hasPort(instance.ipAddr())
+                && !AddressGuard.hasAddressOf(registered(instance.key()), instance)) {
+            HostAndPort.requireNoPort("the host", instance.hostName());
+        }
     }
 
     /** A Eureka server holds leases, so its instances are ephemeral. Its change of a persistent id has no effect. */

@@ -101,6 +101,9 @@ public enum ReservedMetadata {
      * @throws InvalidInstanceException if the change tries to write other reserved metadata
      */
     static Change admit(Change change, Caller caller) {
+        if (change instanceof Change.Edit edit) {
+            edit.metadata().keySet().forEach(ReservedMetadata::requireWritableByClient);
+        }
         if (!(change instanceof Change.PutMetadata put)) {
             return change;
         }

@@ -3,6 +3,7 @@ package io.rollcall.server.registry;
 import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.InvalidInstanceException;
 import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.WritableText;
 import io.rollcall.replication.lease.ImportMark;
 import io.rollcall.replication.replica.status.StatusRules;
@@ -43,6 +44,17 @@ public final class ValueRules {
                 Destination.OPERATOR_WEIGHT,
                 BigDecimal.valueOf(weight).stripTrailingZeros().toPlainString());
         return new ValueEdit(set, edit.removed(), edit.lingers());
+    }
+
+    /** Returns the edit that sets a weight, or removes it if the text is {@code none}. */
+    public static ValueEdit parseWeight(String text) {
+        try {
+            return text.equalsIgnoreCase("none")
+                    ? withoutWeight(ValueEdit.NONE)
+                    : withWeight(ValueEdit.NONE, Double.parseDouble(text));
+        } catch (NumberFormatException noNumber) {
+            throw new InvalidInstanceException("weight is '" + Excerpt.of(text) + "'; use a number or none");
+        }
     }
 
     /** The same edit, which also removes the weight. */

@@ -8,6 +8,7 @@ import io.rollcall.replication.wire.PeerAnswer;
 import io.rollcall.replication.wire.PeerCodec;
 import io.rollcall.replication.wire.PeerRequest;
 import io.rollcall.server.cluster.TextCodec;
+import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.server.registry.persistent.MemoryStore;
 import io.rollcall.testkit.Ports;
 import java.io.IOException;
@@ -84,10 +85,11 @@ class QuestionTextsTest {
     }
 
     @Test
-    void this_test_and_the_manual_have_each_question_that_a_node_answers() throws IOException {
+    void this_test_and_the_manual_have_each_question_that_a_node_answers(@TempDir Path folder) throws IOException {
         cluster.member("a").linkToRemotes(VirtualNode.Link.CUT);
         LocalNode node = cluster.member("a")
                 .serveAllProtocols()
+                .set("access.file=" + new AccessList(folder).add("ops", "admin").path())
                 .set("remotes=west=http://127.0.0.1:" + Ports.refusing())
                 .start();
         Set<String> handled = node.node.peers().questions().names();
@@ -190,6 +192,15 @@ class QuestionTextsTest {
         String retired = "retired DEV%2FORDERS " + cluster.time.millis() + "\n";
         assertThat(answerOfSent("outage-end " + retired)).isEqualTo("RETIRED");
         assertThat(answer("outages")).isEqualTo(retired);
+    }
+
+    @Test
+    void logouts_travel_as_lines(@TempDir Path folder) throws MalformedMessageException {
+        cluster.set("access.file=" + new AccessList(folder).add("ops", "admin").path())
+                .start();
+
+        assertThat(answer("logouts rows\n0123456789abcdef 99999999999\nlater kind\n"))
+                .isEqualTo("rows\n0123456789abcdef 99999999999\n");
     }
 
     @Test

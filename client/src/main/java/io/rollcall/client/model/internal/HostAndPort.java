@@ -1,5 +1,6 @@
 package io.rollcall.client.model.internal;
 
+import io.rollcall.client.model.InvalidInstanceException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Optional;
@@ -11,7 +12,21 @@ public final class HostAndPort {
     /** Requires a colon, and no dot at the start: otherwise the JDK would resolve the text as a host name. */
     private static final Pattern SIX = Pattern.compile("(?=.*:)(?!\\.)[0-9A-Fa-f:.]{2,45}");
 
+    private static final Pattern WITH_PORT = Pattern.compile("(\\[[^\\]]*]|[^:/]+):[0-9]+");
+
     private HostAndPort() {}
+
+    /** Whether a host name or an IP address ends with a port. */
+    public static boolean hasPort(String host) {
+        return host.indexOf(':') >= 0 && WITH_PORT.matcher(host.strip()).matches();
+    }
+
+    /** Throws an {@link InvalidInstanceException} that names the field if the host ends with a port. */
+    public static void requireNoPort(String field, String host) {
+        if (hasPort(host)) {
+            throw new InvalidInstanceException(field + " must not include a port; give the port separately");
+        }
+    }
 
     /**
      * Parses a literal IP address, and never resolves a name. It rejects forms that parsers interpret differently

@@ -67,9 +67,9 @@ public final class SetCommand extends NodeCommand {
             console.printJson(answer);
             return 0;
         }
-        for (String changed : node.as(ValuesDocument.class, answer).changed()) {
-            console.out().println(Words.printable(name + " " + changed + ": " + summary()));
-        }
+        ValuesDocument result = node.as(ValuesDocument.class, answer);
+        result.changed().forEach(each -> console.out().println(Words.printable(name + " " + each + ": " + summary())));
+        result.unchanged().forEach(each -> console.out().println(Words.printable(name + " " + each + ": unchanged")));
         return 0;
     }
 

@@ -151,6 +151,9 @@ public final class RegisterCommand implements Subcommand {
         if (host != null && host.isBlank()) {
             throw new CommandFailedException("--host is empty");
         }
+        if (host != null && HostAndPort.hasPort(host)) {
+            throw new CommandFailedException("--host must not include a port; give the port with --port");
+        }
         if (ip != null) {
             return resolve("--ip", ip, "");
         }

@@ -9,6 +9,7 @@ import io.rollcall.server.platform.StoredName;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.registry.compose.Origin;
 import io.rollcall.server.registry.health.CheckState.Standing;
+import io.rollcall.server.registry.history.EntryHistory;
 import io.rollcall.server.registry.history.EventType;
 import io.rollcall.server.registry.history.PodHistory;
 import java.time.Duration;
@@ -243,7 +244,9 @@ public record Diagnosis(String cause, String next) {
         String next =
                 switch (last.event()) {
                     case "CANCELLED" ->
-                        "Clients deregister their instance when they stop. It is listed again when its client registers.";
+                        last.says().startsWith(EntryHistory.REMOVED)
+                                ? "A persistent entry does not return by itself. If you still need it, add it again."
+                                : "Clients deregister their instance when they stop. It is listed again when its client registers.";
                     case "REFUSED" -> afterRefusal(last.limit(), Namespace.of(key));
                     case "ADDRESS_REFUSED" ->
                         "Give its client an address in these networks, with eureka.instance.ip-address and"

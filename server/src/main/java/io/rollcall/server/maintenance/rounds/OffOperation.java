@@ -307,13 +307,23 @@ final class OffOperation implements Coordinator.Operation {
     @Override
     public MaintenanceDocument document(Progress last) {
         Selection selection = select();
-        boolean mayKeepWeight = last.state() == State.DONE && request.weight() == null;
+        Optional<String> warning = last.state() == State.PREVIEW
+                ? keptOut(selection)
+                : last.state() == State.DONE ? keptWeight(selection) : Optional.empty();
         return last.document(
                 selection,
                 request.stable(),
                 List.of(),
                 hasEndedRule || hasChangedWeight,
-                mayKeepWeight ? keptWeight(selection).stream().toList() : List.of());
+                request.weight() == null ? warning.stream().toList() : List.of());
+    }
+
+    private Optional<String> keptOut(Selection selection) {
+        List<Progress.Finding> out = findings(selection.matches().stream().filter(Match::isFit));
+        return out.stream()
+                .findFirst()
+                .map(first -> Words.counted(out.size(), "instance") + " will still receive no traffic: "
+                        + first.describe(request));
     }
 
     /** The weight of a canary can survive its restart. */

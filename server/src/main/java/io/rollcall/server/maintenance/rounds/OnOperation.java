@@ -4,6 +4,7 @@ import io.rollcall.client.wire.Excerpt;
 import io.rollcall.replication.replica.LeaseReport;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.cluster.PeerAnswers;
+import io.rollcall.server.liveness.Survivors;
 import io.rollcall.server.maintenance.documents.MaintenanceDocument;
 import io.rollcall.server.maintenance.documents.MaintenanceDocument.State;
 import io.rollcall.server.maintenance.documents.MaintenanceDocument.Wait;
@@ -353,7 +354,7 @@ final class OnOperation implements Coordinator.Operation {
                 .filter(rule -> coordinator.rules.baseline(rule).orElse(Baseline.EMPTY).applications().stream()
                         .map(request::name)
                         .anyMatch(name -> lastOf.stream()
-                                .anyMatch(lost -> lost.equals(name) || lost.startsWith(name + Selection.AT))))
+                                .anyMatch(lost -> lost.equals(name) || lost.startsWith(name + Survivors.Loss.AT))))
                 .findFirst()
                 .map(rule -> RuleDocuments.of(rule, false))
                 .map(rule -> "first finish another maintenance" + rule.reasonNote() + " with " + rule.offCommand())

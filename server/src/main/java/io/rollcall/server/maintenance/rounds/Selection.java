@@ -37,9 +37,6 @@ import java.util.stream.Stream;
 
 /** The instances that the rules of a request cover at one moment, and those around them. */
 record Selection(MaintenanceParts node, MaintenanceRequest request, List<RuleTarget> targets, List<Match> matches) {
-    /** Joins an application and one of its virtual addresses in {@link #lastOf}. */
-    static final String AT = " at the virtual address ";
-
     static Selection of(MaintenanceParts node, MaintenanceRequest request, List<RuleTarget> targets) {
         TargetIndex index = new TargetIndex(targets);
         Registry registry = node.registry();
@@ -127,10 +124,7 @@ record Selection(MaintenanceParts node, MaintenanceRequest request, List<RuleTar
                                 other -> !keys.contains(other.key()) && !isDoubtful.test(other),
                                 node.config().fallbacks().joined(each.getKey().namespace()))
                                 .lossBy(each.getKey(), each.getValue())
-                                .map(loss -> request.name(each.getKey())
-                                        + loss.virtualAddress()
-                                                .map(name -> AT + Excerpt.of(name))
-                                                .orElse(""))
+                                .map(loss -> loss.describe(request.name(each.getKey())))
                                 .stream())
                 .limit(Inventory.MAX_LISTED)
                 .toList();

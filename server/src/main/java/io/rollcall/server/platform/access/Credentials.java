@@ -7,6 +7,7 @@ import io.rollcall.server.platform.access.proof.Proof;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
@@ -131,6 +132,10 @@ public final class Credentials {
 
     /** Checks a token of this cluster or of an issuer. Completes at once, unless it is a JWT that is not cached yet. */
     public CompletableFuture<Authentication> checkToken(LoginTokens.Use use, String token, InetAddress address) {
+        if (use == LoginTokens.Use.PAGE && tokens.logouts.contains(token)) {
+            return CompletableFuture.completedFuture(
+                    Authentication.RefusedProof.invalid("a logout has revoked this token; log in again"));
+        }
         if (use == LoginTokens.Use.PAGE && token.startsWith(LoginTokens.SIGN_IN)) {
             return CompletableFuture.completedFuture(tokens.proof(token)
                     .map(proofs::checkSignIn)
@@ -141,6 +146,21 @@ public final class Credentials {
         return entry == null
                 ? proofs.checkJwt(token, address)
                 : CompletableFuture.completedFuture(new Authentication.Known(entry));
+    }
+
+    /** Revokes the token in an {@code Authorization} header at this node, or explains why it cannot. */
+    public Optional<String> logOut(String header) {
+        SentCredentials sent = SentCredentials.parse(header);
+        String token = sent == null ? "" : sent.secret();
+        if (tokens.owner(LoginTokens.Use.PAGE, token, known) == null
+                && tokens.proof(token).isEmpty()) {
+            return Optional.of("only the token of a login or a sign-in can be logged out");
+        }
+        return tokens.logouts.add(token) ? Optional.empty() : Optional.of("too many accounts have logged out lately");
+    }
+
+    public Logouts logouts() {
+        return tokens.logouts;
     }
 
     /** Sets the keys of tokens and of {@link #fileDigests}. The first one signs tokens. Call it before the node starts. */

@@ -20,17 +20,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tokens that stand for a line of the access file, so that a browser or a Nacos client need not send its secret each
  * time. A token is signed, contains nothing secret, and no node stores it. It has the rights that its line has now, and
- * ends early when its name or secret leaves the file. Thread-safe.
+ * ends early at a logout, or when its name or secret leaves the file. Thread-safe.
  *
  * <p>The token of a sign-in contains a {@link Proof} instead, and has the rights of the lines that match it now.
  *
@@ -68,11 +70,14 @@ public final class LoginTokens {
 
     private final InstantSource wall;
 
+    final Logouts logouts;
+
     /** The first one signs, and all are accepted. */
     private volatile List<byte[]> keys;
 
     LoginTokens(Config config, InstantSource wall, RandomGenerator random) {
         this.wall = wall;
+        logouts = new Logouts(wall);
         // A pipe can be read only once, and TLS needs its content.
         keys = List.of(key(config.get(Keys.TLS_KEY_FILE)
                 .filter(file -> config.get(Keys.CLUSTER_SECRET_FILE).isEmpty() && Files.isRegularFile(file))
@@ -100,7 +105,17 @@ public final class LoginTokens {
     }
 
     String issue(Use use, AccessFile.Entry entry) {
-        return token(keys.get(0), use, entry, wall.instant().plus(use.life).getEpochSecond());
+        return notRevoked(wall.instant().plus(use.life), end -> token(keys.get(0), use, entry, end));
+    }
+
+    /** A login in the same second as a revoked one would get the same token, so its token expires a little earlier. */
+    private String notRevoked(Instant end, LongFunction<String> token) {
+        long latest = end.getEpochSecond();
+        return LongStream.range(0, Logouts.MOST_PER_ACCOUNT)
+                .mapToObj(earlier -> token.apply(latest - earlier))
+                .filter(each -> !logouts.contains(each))
+                .findFirst()
+                .orElseGet(() -> token.apply(latest));
     }
 
     /** Returns the line that a token stands for; null if the text is no valid token for this use. */
@@ -133,7 +148,11 @@ public final class LoginTokens {
 
     /** Creates a token of dot-separated parts: expiry, source and name, each claim with its values, and signature. */
     String issueSignIn(Proof proof) {
-        StringBuilder head = new StringBuilder(SIGN_IN + proof.end().getEpochSecond() + ".");
+        return notRevoked(proof.end(), end -> signIn(proof, end));
+    }
+
+    private String signIn(Proof proof, long end) {
+        StringBuilder head = new StringBuilder(SIGN_IN + end + ".");
         head.append(part(proof.source(), List.of(proof.name())));
         new TreeMap<>(proof.claims()).forEach((claim, values) -> head.append(part(claim, values)));
         return head + signature(keys.get(0), head.toString());

@@ -2,13 +2,16 @@ package io.rollcall.server.protocol.v1;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.Port;
 import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.model.internal.HostAndPort;
 import io.rollcall.client.wire.EurekaJson;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.request.RegistrationKind;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.server.api.Documents;
 import io.rollcall.server.api.DrainDocument;
+import io.rollcall.server.api.EntryDocument;
 import io.rollcall.server.api.http.HttpCallers;
 import io.rollcall.server.api.http.JsonResponse;
 import io.rollcall.server.api.http.Parameters;
@@ -35,6 +38,7 @@ import io.rollcall.server.registry.watch.DeliveryTracker;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.HeaderParam;
+import jakarta.ws.rs.PATCH;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.PUT;
 import jakarta.ws.rs.Path;
@@ -97,11 +101,27 @@ public record NativeInstanceResource(
         if (!incoming.key().equals(named)) {
             throw ProblemException.badRequest("the body registers " + incoming.key() + ", and the path names " + named);
         }
+        HostAndPort.requireNoPort("hostName", incoming.instance().hostName());
+        HostAndPort.requireNoPort("ipAddr", incoming.instance().ipAddr());
         Admission.audit(asked.head(), named::toString);
         RegisteredInstance stored =
                 new RegisteredInstance(asked.namespace().stored(incoming.instance()), incoming.registration());
         Change.Register register = new Change.Register(stored, Parameters.mode(ephemeral), precondition);
         return answer(register.as(RegistrationKind.FULL), asked);
+    }
+
+    /** Edits a persistent entry. The body is an {@link EntryDocument}. */
+    @PATCH
+    @RoutePolicy(role = Role.REGISTER, pool = WorkerPool.CHANGES)
+    public CompletionStage<Response> patch(
+            @Context InstanceRequest asked, @HeaderParam("If-Match") @Nullable String ifMatch, byte[] body) {
+        RequestBodies.requireJson(asked.request());
+        EntryDocument edit = EntryDocument.parse(RequestBodies.document(asked.request(), body));
+        Port port = edit.port() == null ? null : new Port(edit.port(), true);
+        Precondition precondition = EntityTags.precondition(ifMatch, null);
+        return answer(
+                new Change.Edit(asked.key(), edit.hostName(), edit.ipAddr(), port, edit.metadata(), precondition),
+                asked);
     }
 
     @DELETE

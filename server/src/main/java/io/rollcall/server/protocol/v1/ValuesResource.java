@@ -6,6 +6,7 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.replication.replica.values.OperatorValue;
 import io.rollcall.replication.replica.values.ValueEdit;
 import io.rollcall.server.api.Documents;
 import io.rollcall.server.api.ValuesDocument;
@@ -45,6 +46,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.glassfish.grizzly.http.server.Request;
 import org.jspecify.annotations.Nullable;
 
@@ -81,16 +83,30 @@ public record ValuesResource(Registry registry, RegistryReader reader) {
                 .filter(matches)
                 .map(LiveInstance::key)
                 .toList();
-        List<String> changed = new ArrayList<>();
+        ValuesDocument result = new ValuesDocument(new ArrayList<>(), new ArrayList<>());
         CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
         for (InstanceKey key : keys) {
-            done = done.thenCompose(before -> registry.apply(new Change.SetValues(key, edit), caller)
+            Map<String, String> before = valuesOf(key);
+            // An instance that has these values is written too, because this node may have missed a change.
+            boolean differs = !before.entrySet().containsAll(edit.set().entrySet())
+                    || edit.removed().stream().anyMatch(before::containsKey);
+            done = done.thenCompose(previous -> registry.apply(new Change.SetValues(key, edit), caller)
                             .settled())
-                    .thenAccept(outcome -> record(outcome, key, changed));
+                    .thenAccept(outcome -> {
+                        requireAccepted(outcome, result.changed().size());
+                        if (outcome.isSuccess()) {
+                            (differs ? result.changed() : result.unchanged()).add(key.id());
+                        }
+                    });
         }
-        return done.thenApply(all -> changed.isEmpty()
-                ? new Problem(ProblemCode.NO_SUCH_INSTANCE, whyNone(namespace, name, id, where)).response()
-                : Documents.response(new ValuesDocument(changed)));
+        return done.thenApply(
+                all -> result.changed().isEmpty() && result.unchanged().isEmpty()
+                        ? new Problem(ProblemCode.NO_SUCH_INSTANCE, whyNone(namespace, name, id, where)).response()
+                        : Documents.response(result));
+    }
+
+    private Map<String, String> valuesOf(InstanceKey key) {
+        return registry.values(key).stream().collect(Collectors.toMap(OperatorValue::name, OperatorValue::text));
     }
 
     private String whyNone(Namespace namespace, String app, @Nullable String id, List<String> where) {
@@ -128,13 +144,10 @@ public record ValuesResource(Registry registry, RegistryReader reader) {
     }
 
     /** A refusal ends the request, and says how far it got. */
-    private static void record(Outcome outcome, InstanceKey key, List<String> changed) {
+    private static void requireAccepted(Outcome outcome, int changed) {
         if (outcome instanceof Outcome.Refused refused) {
-            String before = changed.isEmpty() ? "" : "; " + changed.size() + " other instances were changed before";
+            String before = changed == 0 ? "" : "; " + changed + " other instances were changed before";
             throw new ProblemException(Refusals.problem(new Outcome.Refused(refused.reason(), refused.why() + before)));
-        }
-        if (outcome.isSuccess()) {
-            changed.add(key.id());
         }
     }
 
@@ -176,7 +189,7 @@ public record ValuesResource(Registry registry, RegistryReader reader) {
                     ? ValueRules.withoutWeight(edit)
                     : ValueRules.withWeight(edit, Double.parseDouble(weight.asText()));
         } catch (NumberFormatException noNumber) {
-            throw ProblemException.badRequest("weight is " + Excerpt.of(weight.toString()) + "; use a number or null");
+            throw ProblemException.badRequest("weight is " + Excerpt.of(weight.toString()) + "; use a number");
         }
     }
 

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Records the committed changes of persistent entries. Thread-safe. */
 public record EntryHistory(InstanceHistory history) {
+    /** The text of the event for a removed entry. */
+    public static final String REMOVED = "was removed from the persistent entries";
+
     /** The writer of all persistent entries. Its stream is the log. */
     static final NodeId LOG = new NodeId("raft", 0);
 
@@ -23,11 +26,7 @@ public record EntryHistory(InstanceHistory history) {
         if (after == null) {
             if (change.released() == null) {
                 InstanceAddress address = before == null ? null : InstanceAddress.decode(before.encoded());
-                add(
-                        change,
-                        EventType.CANCELLED,
-                        "was removed from the persistent entries",
-                        new EventDetail.Gone(address, Cause.CANCELLED, false));
+                add(change, EventType.CANCELLED, REMOVED, new EventDetail.Gone(address, Cause.CANCELLED, false));
             } else {
                 add(change, EventType.MODE_CHANGED, "became an ephemeral instance", null);
             }

@@ -48,7 +48,8 @@ class HttpApiPageTest {
             """;
 
     /** Routes of the web page. */
-    private static final Pattern PAGE_ROUTES = Pattern.compile("GET (|/[{]name}|/page.json|/page/.*|/modules/.*)");
+    private static final Pattern PAGE_ROUTES =
+            Pattern.compile("DELETE /page/token|GET (|/[{]name}|/page.json|/page/.*|/modules/.*)");
 
     /** Answers that the page explains once for all routes. */
     private static final Set<String> COMMON_ANSWERS = Set.of("400", "408", "413", "415", "503");

@@ -73,6 +73,9 @@ class RouteAccessTest {
             read     GET /page/traffic ?app=orders&id=o-1
             read     GET /page/story ?app=orders&id=o-1
             login    GET /page/token
+            unfit    DELETE /page/token
+            read     GET /page/preview ?app=orders
+            read     GET /page/entry ?app=orders&id=o-1
             read     GET /serverinfo/statusoverrides
             read     GET /{base}/apps
             read     GET /{base}/apps/delta
@@ -98,6 +101,7 @@ class RouteAccessTest {
             register POST /api/v1/instances/{app}/{id}/mode ?ephemeral=true
             register DELETE /api/v1/instances/{app}/{id}
             register PUT /api/v1/instances/{app}/{id}
+            register PATCH /api/v1/instances/{app}/{id}
             renewals POST /api/v1/renewals
             operate  GET /api/v1/applications/{app}/callers
             operate POST /api/v1/applications/{app}/retire
@@ -146,7 +150,8 @@ class RouteAccessTest {
             "401 ok ok ok ok ok ok",
             "login",
             "401 200 200 200 200 200 200",
-            "login by proof",
+            // These callers have no password to exchange, or no token to revoke.
+            "unfit",
             "401 400 400 400 400 400 400",
             "register",
             "401 403 ok 403 ok 403 ok",
@@ -295,7 +300,10 @@ class RouteAccessTest {
                     clients.put(name, proofs.client(secured, proof, name));
                 }
                 for (Request request : REQUESTS) {
-                    String kind = request.kind.equals("login") ? "login by proof" : request.kind;
+                    if (proof == TestProofs.Kind.SIGN_IN && request.kind.equals("unfit")) {
+                        continue; // It would log the callers out.
+                    }
+                    String kind = request.kind.equals("login") ? "unfit" : request.kind;
                     assertAnswers(secured, open, request.raw(request.method(), "X-None"), kind, clients);
                 }
                 assertThat(secured.plainRenewals()).isPositive().isEqualTo(open.plainRenewals());

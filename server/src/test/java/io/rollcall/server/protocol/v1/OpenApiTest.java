@@ -110,6 +110,8 @@ class OpenApiTest {
             new Call("PUT", ONE, "/api/v1/instances/PAPER/p-1?ephemeral=true", PAPER, 409),
             new Call("GET", ONE, "/api/v1/instances/PAPER/p-1?consistent=true", "", 200),
             new Call("GET", "/api/v1/applications/{app}", "/api/v1/applications/PAPER", "", 200),
+            new Call("PATCH", ONE, "/api/v1/instances/PAPER/p-1", "{\"port\":81}", 200),
+            new Call("PATCH", ONE, "/api/v1/instances/LEASED/p-1", "{\"port\":81}", 409),
             new Call("PUT", ONE + "/override", "/api/v1/instances/PAPER/p-1/override?status=DOWN", "", 200),
             new Call("DELETE", ONE + "/override", "/api/v1/instances/PAPER/p-1/override", "", 200),
             new Call("DELETE", ONE + "/override", "/api/v1/instances/LEASED/p-1/override", "", 204),

@@ -5,7 +5,9 @@ import io.rollcall.client.wire.EncodedInstance;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The health check settings in an entry's metadata, which take precedence over the rules. */
@@ -20,6 +22,11 @@ public final class CheckMetadata {
     /** Whether a metadata entry is a header of the check. Its value is often a password, so no list may show it. */
     public static boolean isHeader(String name) {
         return name.startsWith(HEADER);
+    }
+
+    /** Whether two checks have the same kind and port. */
+    public static boolean hasSameTarget(Map<String, String> one, Map<String, String> other) {
+        return Stream.of(KIND, SETTING + "port").allMatch(name -> Objects.equals(one.get(name), other.get(name)));
     }
 
     /** A cheap test that needs no decoding. */

@@ -45,6 +45,10 @@ record AccessJournal(AccessControl access, boolean speaksTls) {
         }
     }
 
+    static String authorization(HttpRequestPacket request) {
+        return Objects.requireNonNullElse(request.getHeader(Header.Authorization), "");
+    }
+
     /** The unverified name in the credentials of a request, unless it may be a secret; empty if there is none. */
     static String claimedName(HttpRequestPacket request, @Nullable AccessControl access) {
         String header = request.getHeader(Header.Authorization);

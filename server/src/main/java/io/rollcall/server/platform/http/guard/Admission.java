@@ -62,6 +62,14 @@ public record Admission(AccessControl access, @Nullable Login login, @Nullable A
                 || admission.access.credentials().mayStillRead(admission.login, namespace);
     }
 
+    /** Revokes the sender's token at this node, or explains why it cannot. */
+    public static Optional<String> logOut(HttpRequestPacket request) {
+        Admission admission = of(request);
+        return admission == null
+                ? Optional.of("this node has no accounts")
+                : admission.access.credentials().logOut(AccessJournal.authorization(request));
+    }
+
     /** Creates a token for the sender; empty unless it sent a name and a password, so that no token prolongs itself. */
     public static Optional<String> loginToken(HttpRequestPacket request) {
         Admission admission = of(request);

@@ -63,8 +63,9 @@ public record Naming(Registry registry, RegistryReader reader, InstantSource wal
                 .ifPresent(Naming::require);
     }
 
-    /** Refuses an ephemeral instance that {@code addresses.allow} does not permit. */
+    /** Refuses an ephemeral instance whose host has a port, or that {@code addresses.allow} does not permit. */
     public void requireAllowedAddress(Instance instance, Caller caller) {
+        registry.requireUsableHost(instance);
         registry.addresses().refusal(instance, caller).ifPresent(Naming::require);
     }
 

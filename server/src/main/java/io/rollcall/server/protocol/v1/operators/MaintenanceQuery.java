@@ -6,7 +6,6 @@ import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.settings.Durations;
 import io.rollcall.client.wire.Excerpt;
 import io.rollcall.client.wire.Namespace;
-import io.rollcall.replication.replica.values.ValueEdit;
 import io.rollcall.server.api.http.Parameters;
 import io.rollcall.server.maintenance.hosts.Inventory;
 import io.rollcall.server.maintenance.rounds.MaintenanceRequest;
@@ -88,7 +87,7 @@ public final class MaintenanceQuery {
                 time("delay", query.getFirst("delay"), LONGEST_DELAY),
                 Objects.requireNonNullElse(stable, awaitsRestart ? DEFAULT_STABLE : Duration.ZERO),
                 expect == null ? null : Integer.valueOf(expect),
-                weight(query.getFirst("weight")));
+                query.containsKey("weight") ? ValueRules.parseWeight(query.getFirst("weight")) : null);
     }
 
     private static Map<String, String> conditions(MultivaluedMap<String, String> query) {
@@ -130,20 +129,8 @@ public final class MaintenanceQuery {
         try {
             return text == null ? null : Durations.parse(text, Duration.ZERO, longest);
         } catch (IllegalArgumentException wrong) {
-            throw ProblemException.badRequest(name + " is a time such as 10s, from 0s to " + longest.toSeconds() + "s");
-        }
-    }
-
-    private static @Nullable ValueEdit weight(@Nullable String text) {
-        if (text == null) {
-            return null;
-        }
-        try {
-            return text.equalsIgnoreCase("none")
-                    ? ValueRules.withoutWeight(ValueEdit.NONE)
-                    : ValueRules.withWeight(ValueEdit.NONE, Double.parseDouble(text));
-        } catch (NumberFormatException noNumber) {
-            throw ProblemException.badRequest("weight is '" + Excerpt.of(text) + "'; use a number or none");
+            throw ProblemException.badRequest(
+                    "--" + name + " needs a duration such as 10s, from 0s to " + longest.toSeconds() + "s");
         }
     }
 
@@ -156,7 +143,8 @@ public final class MaintenanceQuery {
                     reason == null ? "" : reason.strip(),
                     length == null ? null : Durations.parse(length, Duration.ofSeconds(1), LONGEST_RULE));
         } catch (IllegalArgumentException wrong) {
-            throw ProblemException.badRequest("for is a time such as 2h, from 1s to " + LONGEST_RULE.toDays() + "d");
+            throw ProblemException.badRequest(
+                    "--for needs a duration such as 90min or 2h, from 1s to " + LONGEST_RULE.toDays() + "d");
         }
     }
 

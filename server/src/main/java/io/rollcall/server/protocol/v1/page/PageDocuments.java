@@ -220,4 +220,7 @@ final class PageDocuments {
     record Point(long at, Map<String, Integer> statuses, long renewals, long changes, long lagMillis) {}
 
     record Token(String token) {}
+
+    /** @param unconfirmed the nodes that may still accept the token */
+    record LoggedOut(List<String> unconfirmed) {}
 }

@@ -12,12 +12,15 @@ public final class PagePart implements Feature.Part {
     private final LocalAnswers local;
     private final PeerQueries queries;
     private final LastHour lastHour;
+    private final Optional<LogoutExchange> logouts;
 
     PagePart(NodeContext node) {
         this.node = node;
         local = new LocalAnswers(node);
         queries = new PeerQueries(node, local);
         lastHour = new LastHour(node);
+        logouts = Optional.ofNullable(node.access())
+                .map(access -> new LogoutExchange(node, access.credentials().logouts()));
     }
 
     /** Makes the page say that this node is a demo. Any thread calls {@code outage} for a sentence about a staged one. */
@@ -27,12 +30,14 @@ public final class PagePart implements Feature.Part {
 
     @Override
     public List<?> routes() {
-        return List.of(new PageFiles(), new PageResource(node, local, queries, lastHour));
+        return List.of(
+                new PageFiles(), new PageResource(node, local, queries, lastHour, logouts), new PreviewResource(node));
     }
 
     @Override
     public void start() {
         node.peers().questions().answer(PeerQueries.QUESTION, question -> Optional.of(local.answer(question)));
         lastHour.start();
+        logouts.ifPresent(LogoutExchange::start);
     }
 }

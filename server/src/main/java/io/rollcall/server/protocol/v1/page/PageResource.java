@@ -26,6 +26,7 @@ import io.rollcall.server.protocol.v1.AddressesResource;
 import io.rollcall.server.protocol.v1.ClusterResource;
 import io.rollcall.server.protocol.v1.HistoryResource;
 import io.rollcall.server.protocol.v1.RaftResource;
+import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -34,6 +35,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -51,8 +53,15 @@ public final class PageResource {
     private final LocalAnswers local;
     private final PeerQueries queries;
     private final LastHour lastHour;
+    private final Optional<LogoutExchange> logouts;
 
-    PageResource(NodeContext node, LocalAnswers local, PeerQueries queries, LastHour lastHour) {
+    PageResource(
+            NodeContext node,
+            LocalAnswers local,
+            PeerQueries queries,
+            LastHour lastHour,
+            Optional<LogoutExchange> logouts) {
+        this.logouts = logouts;
         this.node = node;
         this.local = local;
         this.queries = queries;
@@ -74,6 +83,19 @@ public final class PageResource {
         return Documents.response(new PageDocuments.Token(Admission.loginToken(request.getRequest())
                 .orElseThrow(() -> ProblemException.badRequest(
                         "a token needs a name and a password from the access file of this node"))));
+    }
+
+    @DELETE
+    @Path("page/token")
+    @RoutePolicy(role = Role.READ, scope = Scope.ANY, pool = WorkerPool.READS)
+    public CompletionStage<Response> logOut(@Context Request request) {
+        Admission.logOut(request.getRequest()).ifPresent(why -> {
+            throw ProblemException.badRequest(why);
+        });
+        return logouts.orElseThrow()
+                .exchange()
+                .thenApply(PageDocuments.LoggedOut::new)
+                .thenApply(Documents::response);
     }
 
     @GET

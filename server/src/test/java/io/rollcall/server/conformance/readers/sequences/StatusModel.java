@@ -171,8 +171,8 @@ final class StatusModel {
     void set(String name, String value) {
         if (!value.equals("none")) {
             settings.put(name, new Setting(value, false));
-        } else if (settings.remove(name) == null && isPersistent) {
-            ownMetadata.remove(name);
+        } else {
+            settings.remove(name);
         }
     }
 
