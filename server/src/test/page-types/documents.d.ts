@@ -47,7 +47,14 @@ type Unlisted = InstanceName & {
   says: string;
 };
 type UnlistedInstances = { instances: Unlisted[]; isCut: boolean };
-type Located = InstanceName & { namespace: string; host: string };
+type Preview = {
+  instances: { instance: InstanceName & { namespace: string }; problem: string | null }[]; matches: number;
+  lastOf: string[]; values?: { name: string; value: string }[]; up?: number;
+} & Partial<Pick<Maintenance, "warnings" | "waitsFor" | "delaySeconds">>;
+type StoredEntry = {
+  version: number;
+  registered: { hostName: string; ipAddr: string; port: number | null; metadata: Record<string, string> };
+};
 
 type Selector = {
   namespace: string; app: string | null; id: string | null; host: string | null; zone: string | null; where: string[];
@@ -57,7 +64,7 @@ type RuleList = { rules: { rule: Rule }[]; refusal: string | null };
 type Maintenance = {
   state: "PREVIEW" | "WAITING" | "INCOMPLETE" | "DONE"; message: string;
   waitsFor: "NODES" | "WATCHERS" | "DELAY" | "INSTANCES" | null; secondsLeft: number | null; delaySeconds: number;
-  lastOf: string[]; matches: number; instances: { instance: Located; problem: string | null }[]; warnings: string[];
+  lastOf: string[]; matches: number; instances: Preview["instances"]; warnings: string[];
 };
 
 type Hold = { held: InstanceName[] };

@@ -50,7 +50,7 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
                 .doubleClick(element("[aria-label='Start maintenance: o-1']"))
                 .perform();
         seeCommand("maintenance on ORDERS o-1");
-        read("dialog", "This leaves no instance up in ORDERS.");
+        read("dialog", "This leaves no healthy instance of ORDERS.");
         browser.switchTo().activeElement().sendKeys(Keys.ESCAPE);
         see("dialog");
         assertThat(status()).isEqualTo(InstanceStatus.UP);
@@ -78,8 +78,7 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
         see("#instances .mark", "maintenance");
         node.override(odd, InstanceStatus.OUT_OF_SERVICE);
         endMaintenance("no-restart");
-        read("dialog .failure", "override");
-        press("Cancel");
+        read("#outcome", "The rule has ended, but", "remove it with \"Undrain\" or \"Remove override\" on its page.");
 
         press("Undrain");
         confirm();
@@ -102,6 +101,7 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
         CommandRun.at(node, "drain", "ORDERS", "o-2").expect(0);
         press("Undrain");
         seeCommand("undrain ORDERS o-2");
+        see("#preview .state", "will receive traffic");
         confirm();
         see("#instances td.status .state", "Out of service", "Up");
     }
@@ -114,8 +114,12 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
         choose("Status", "STARTING");
         seeCommand("override ORDERS o-1 STARTING");
         read("dialog", "A restart of the instance can also end the override.");
+        clickInDialog("#last input");
         confirm();
-        see("#outcome", "o-1 is set to starting.");
+        see(
+                "#outcome",
+                "The override is now STARTING. o-1 receives no traffic: it has the override STARTING."
+                        + " Callers get no instance of ORDERS.");
         assertThat(status()).isEqualTo(InstanceStatus.STARTING);
 
         node.register(onHost("ORDERS", "o-1", "host-1")
@@ -124,7 +128,7 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
         press("Remove override");
         seeCommand("override ORDERS o-1 none");
         confirm();
-        see("#outcome", "o-1 has no override any more.");
+        read("#outcome", "The override is removed. o-1 receives no traffic: it reports DOWN.");
         assertThat(status()).isEqualTo(InstanceStatus.DOWN);
     }
 
@@ -152,7 +156,7 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
         seeCommand("register DB --persistent --id db.example:5432 --host db.example --port 5432 --ip 10.0.0.9"
                 + " --metadata zone=a=b");
         confirm();
-        see("#outcome", "db.example:5432 is registered in DB.");
+        read("#outcome", "db.example:5432 is registered in DB.");
         InstanceKey entry = new InstanceKey("DB", "db.example:5432");
         assertThat(node.stored(entry).kind().isPersistent()).isTrue();
         assertThat(node.stored(entry).encoded().instance().metadata()).containsEntry("zone", "a=b");
@@ -186,8 +190,9 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
         press("db.example:5432");
         press("Remove");
         seeCommand("cancel DB db.example:5432");
+        clickInDialog("#last input");
         confirm();
-        read("#verdict", "was removed from the persistent entries, by 127.0.0.1");
+        read("#verdict", "was removed from the persistent entries, by 127.0.0.1", "does not return by itself");
         assertThat(node.registry.registered(entry)).isNull();
     }
 
@@ -200,7 +205,7 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
         type("dialog [name=port]", "5432");
         seeCommand("register DB --persistent --id named.example:5432 --host named.example --port 5432");
         confirm();
-        see("#outcome", "named.example:5432 is registered in DB.");
+        read("#outcome", "named.example:5432 is registered in DB.");
         assertThat(node.stored(new InstanceKey("DB", "named.example:5432"))
                         .encoded()
                         .instance()
@@ -228,9 +233,11 @@ class ActionsBrowserTest extends HeadlessBrowserTest {
         read("dialog", "Remove 2 held instances of ORDERS?", "rollcall cancel ORDERS o-1");
         node.renew(back);
         node.pass(Duration.ofSeconds(1));
+        pollNow();
+        see("#preview bdi", "ORDERS", "o-1");
         confirm();
 
-        see("#outcome", "ORDERS: removed 1 instance.");
+        see("#outcome", "Removed 1 instance. Callers get 1 instance of ORDERS.");
         node.pass(Duration.ofSeconds(1));
         pollNow();
         see("#held tbody th", "HELD");

@@ -84,9 +84,10 @@ class ClusterBrowserTest extends HeadlessBrowserTest {
             see("#instances td.renewed", "100 s ago");
 
             press("Remove held instances");
+            clickInDialog("#last input");
             confirm();
 
-            see("#outcome", "HELD: removed 10 instances.");
+            read("#outcome", "Removed 10 instances.");
             cluster.time.passUntil(() -> cluster.node("b").registry.size() == 0);
         }
     }

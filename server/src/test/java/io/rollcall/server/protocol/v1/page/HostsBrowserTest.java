@@ -125,7 +125,7 @@ class HostsBrowserTest extends HeadlessBrowserTest {
         tabTo("[aria-label='Start host maintenance: vm-1']");
         key(Keys.ENTER);
         see("dialog :focus", "Cancel");
-        see("#preview .state", "will get no calls");
+        see("#preview .state", "will receive no traffic");
         type("[name=reason]", "<b>disk</b>");
         type("[name=for]", "2h");
         see(
@@ -157,14 +157,14 @@ class HostsBrowserTest extends HeadlessBrowserTest {
         visit("#view=hosts");
 
         press("Start maintenance");
-        see("#last b", "This leaves no instance up in ORDERS.");
+        see("#last b", "This leaves no healthy instance of ORDERS.");
         see("dialog [aria-disabled=true]", "Start maintenance");
         ScreenshotsBrowserTest.take("host-maintenance");
         clickInDialog("#last input");
         node.cancel(spare);
         clickInDialog("[type=submit]");
 
-        see("#last b", "This leaves no instance up in ORDERS, STOCK.");
+        see("#last b", "This leaves no healthy instance of ORDERS, STOCK.");
         see("dialog [aria-disabled=true]", "Start maintenance");
         assertThat(status(order)).isEqualTo(InstanceStatus.UP);
 
@@ -198,7 +198,7 @@ class HostsBrowserTest extends HeadlessBrowserTest {
 
         press("Start host maintenance");
         clickInDialog("[name=wider]");
-        see("#preview .state", "will get no calls", "will get no calls");
+        see("#preview .state", "will receive no traffic", "will receive no traffic");
         pollNow();
         read(STATE + " .warn", "Do not stop it yet");
         confirm();

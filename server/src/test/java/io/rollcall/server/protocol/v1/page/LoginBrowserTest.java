@@ -2,6 +2,7 @@ package io.rollcall.server.protocol.v1.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.http.AccessList;
 import java.nio.file.Path;
@@ -23,7 +24,8 @@ class LoginBrowserTest extends HeadlessBrowserTest {
         list = new AccessList(folder)
                 .add("ops", "admin")
                 .add("zoë", "register=ORDERS*,CART")
-                .add("team", "read@dev");
+                .add("team", "read@dev")
+                .add("stager", "operate@stage");
         secured = LocalNode.of(list.settings(), true);
         secured.register("ORDERS", "o-1");
     }
@@ -56,8 +58,12 @@ class LoginBrowserTest extends HeadlessBrowserTest {
         browser.navigate().refresh();
         see("#applications tbody th", "ORDERS");
 
+        String token =
+                "Bearer " + strings("return Object.values(sessionStorage)").get(0);
+
         press("Log out");
         see("#applications");
+        eventually(() -> secured.get("/api/v1/identity", "Authorization", token).expect(401));
         browser.navigate().refresh();
 
         see("#login h1", "Log in to Rollcall");
@@ -85,7 +91,7 @@ class LoginBrowserTest extends HeadlessBrowserTest {
         list.remove("ops");
         secured.pass(Duration.ofSeconds(10));
 
-        see("#login .failure", "Your login has ended, or its access was removed. Log in again.");
+        see("#login .failure", "Your session has expired, or your access was removed. Log in again.");
 
         list.add("ops", "read");
         secured.time.passUntil(() -> secured.get("/page.json", "Authorization", AccessList.basic("ops"))
@@ -102,6 +108,27 @@ class LoginBrowserTest extends HeadlessBrowserTest {
 
         read("#applications", "Nothing is registered here.", "/ns/dev/eureka/");
         see("#connection", "Live");
+    }
+
+    @Test
+    void the_next_account_leaves_a_namespace_that_it_may_not_read_and_sees_only_its_own_scope() {
+        secured.register(new Namespace("stage").stored(HostsBrowserTest.on(1, "ORDERS", "o-1")));
+        secured.register(new Namespace("stage").stored(HostsBrowserTest.on(2, "ORDERS", "o-2")));
+        load(secured.url() + "/#ns=dev");
+        logIn("team", AccessList.secret("team"));
+        see("#rights", "team may only read in dev");
+        press("Log out");
+
+        logIn("stager", AccessList.secret("stager"));
+
+        see("#rights", "stager may change all instances in stage");
+        assertThat(browser.getCurrentUrl()).endsWith("#ns=stage");
+        press("Hosts");
+        press("Start maintenance");
+        clickInDialog("[name=wider]");
+        see("#question", "Start maintenance of host vm-1 in your namespaces?");
+        confirm();
+        read("#outcome", "Maintenance of host vm-1 in your namespaces has started.");
     }
 
     @Test

@@ -43,7 +43,7 @@ class MaintenanceBrowserTest extends HeadlessBrowserTest {
 
         node.cancel(other);
         pollNow();
-        read(STATE, "No other instance is up in ORDERS.", "only if you accept that outage");
+        read(STATE, "No other instance of ORDERS is healthy.", "only if you accept that outage");
 
         press("End maintenance");
         press("Wait, then end");
@@ -55,7 +55,7 @@ class MaintenanceBrowserTest extends HeadlessBrowserTest {
         pass(node, 10);
         read("#progress", "a sign of life");
         node.renew(restarted);
-        see("#outcome", "Maintenance of o-1 of ORDERS has ended.");
+        see("#outcome", "Maintenance of o-1 of ORDERS has ended. Traffic goes to 1 of its 1 instance.");
         see("#instances td.status", "Up");
         see(STATE);
     }
@@ -133,6 +133,7 @@ class MaintenanceBrowserTest extends HeadlessBrowserTest {
 
             takeLastInstance();
             read("dialog", "Maintenance is not available", "rollcall drain ORDERS");
+            clickInDialog("#last input");
             confirm();
             read("#outcome", "is drained.");
             leavePage();

@@ -108,7 +108,7 @@ class SignInBrowserTest extends HeadlessBrowserTest {
     @ParameterizedTest
     @CsvSource({"'', ''", "/registry, registry/", "/registry, registry/ns/public/"})
     void a_person_returns_to_the_same_view_and_the_history_names_her(String prefix, String path) {
-        start(NODE_PORT, "http.context-path=" + prefix);
+        LocalNode first = start(NODE_PORT, "http.context-path=" + prefix);
         signIn(ROOT + path + "#app=ORDERS", "alice");
 
         see("#rights", "company:alice may change everything");
@@ -116,13 +116,18 @@ class SignInBrowserTest extends HeadlessBrowserTest {
         assertThat(number("sessionStorage.length + localStorage.length")).isOne();
         press("o-1");
         press("Override status");
+        clickInDialog("#last input");
         confirm();
         see(".title .mark", "override");
         browser.navigate().refresh();
         press("Changes");
         read("main", "company:alice");
 
+        String token =
+                "Bearer " + strings("return Object.values(sessionStorage)").get(0);
         press("Log out");
+        eventually(() ->
+                first.get(prefix + "/api/v1/identity", "Authorization", token).expectProblem(401, "logout"));
         see("#login button", "Sign in", "Log in");
         assertThat(number("sessionStorage.length")).isZero();
     }
@@ -140,7 +145,7 @@ class SignInBrowserTest extends HeadlessBrowserTest {
         see("#instances td.action");
 
         browser.get(ROOT + "#ns=shop&filter=s-1");
-        see("#rights", "company:bob may change all instances");
+        see("#rights", "company:bob may change all instances in shop");
         see("#instances td.action", "Start maintenance");
 
         browser.get(ROOT + "#ns=web&filter=w-");
@@ -161,7 +166,7 @@ class SignInBrowserTest extends HeadlessBrowserTest {
 
         SyncedFile.update(folder.resolve("access"), "admins admin company:groups=/admins\n");
 
-        read("#login .failure", "its access was removed");
+        read("#login .failure", "your access was removed");
     }
 
     @Test
@@ -207,7 +212,7 @@ class SignInBrowserTest extends HeadlessBrowserTest {
     void the_page_shows_why_the_provider_or_the_node_refuses() {
         start(NODE_PORT);
         signIn(ROOT, "cancel");
-        see("#login .failure", "The provider refuses the sign-in: access_denied: cancelled.");
+        see("#login .failure", "The provider rejects the sign-in: access_denied: cancelled.");
 
         signIn(ROOT, "guest");
         read("#login .failure", "company:guest", "/guests");

@@ -75,7 +75,7 @@ class TrafficBrowserTest extends HeadlessBrowserTest {
                 "dialog pre",
                 "rollcall set ORDERS --where version=2 --weight 0.25 --metadata lane=canary --namespace public --at");
         confirm();
-        see("#outcome", "ORDERS: changed 1 instance.");
+        see("#outcome", "Changed 1 instance. Callers get 2 instances of ORDERS.");
         read("#instances", "1 · 80%", "0.25 · 20%", "lane=canary");
         read("#instances .remark", "such as the starter", "Netflix clients call all instances equally");
 
@@ -84,7 +84,8 @@ class TrafficBrowserTest extends HeadlessBrowserTest {
         read("#details", "such as the starter");
         press("Set weight or metadata");
         type("[name=weight]", "none");
-        type("[name=unset]", "lane");
+        read("dialog", "An operator has set 0.25.");
+        clickInDialog("[name=unset]");
         confirm();
         see("#values");
         read("#details", "1 · 50%");

@@ -3,7 +3,7 @@
 import { namespace, ROOT } from "./address.js";
 import { keyOf } from "./registry.js";
 import { asError, change, inNamespace, read, Refusal, withQuery } from "./requests.js";
-import { count, plain, printable, quoted } from "./words.js";
+import { count, printable, quoted } from "./words.js";
 
 /** @typedef {import("./registry.js").Instance} Instance */
 
@@ -16,6 +16,8 @@ import { count, plain, printable, quoted } from "./words.js";
  * @property {string} [warning] about input that is valid, but probably not meant
  * @property {boolean} [isDestructive]
  * @property {boolean} [isDisabled]
+ * @property {string} [preview] the path of the node's preview, which also guards the last instance
+ * @property {string} [result] the path of a preview that describes the state afterwards
  * @property {(wait: Wait) => Promise<string>} run returns what happened
  */
 
@@ -38,7 +40,24 @@ export function command(...words) {
 const segments = ({ app, id }) => `${encodeURIComponent(app)}/${encodeURIComponent(id)}`;
 
 /** @param {InstanceName} instance */
-const pathOf = (instance) => inNamespace(`api/v1/instances/${segments(instance)}`);
+export const pathOf = (instance) => inNamespace(`api/v1/instances/${segments(instance)}`);
+
+/** @param {Record<string, string> | string[][]} query an application, a selection in it, and perhaps a change */
+export const previewPath = (query) => withQuery(inNamespace("page/preview"), query);
+
+/** @param {InstanceName} instance @param {Record<string, string>} what the change, in the parameters of a preview */
+const previews = ({ app, id }, what) =>
+  ({ preview: previewPath({ app, id, ...what }), result: previewPath({ app, id }) });
+
+/** Says what callers get now. @param {string} path of a preview without a change */
+export async function describeResult(path) {
+  /** @type {Preview} */
+  const { instances: [first], up = 0 } = await read(path);
+  const query = new URLSearchParams(path.split("?")[1]);
+  const own = !first || !query.has("id") ? ""
+    : `${first.instance.id} receives ${first.problem ? `no traffic: it ${first.problem}` : "traffic"}. `;
+  return `${own}Callers get ${up === 0 ? "no instance" : count(up, "instance")} of ${query.get("app")}.`;
+}
 
 /**
  * Runs all steps, also after a failure, and then throws the first failure.
@@ -66,34 +85,18 @@ function afterDrain({ nodes }) {
     : "Calls can arrive until the caches of callers expire: about 70 s with Spring's defaults.";
 }
 
-/** A cancel or an expiry ends the override of an ephemeral instance. @param {Instance} instance */
+/** A deregistration or an expiry ends the override of an ephemeral instance. @param {Instance} instance */
 const restartNote = ({ mode }) =>
   (mode === "ephemeral" ? " A restart of the instance can also end the override." : "");
 
-/**
- * Warns if the application, or a virtual address of the instance, has no other instance up.
- * @param {Instance} leaving
- * @param {import("./registry.js").Registry} registry
- */
-function lastOne(leaving, registry) {
-  const { app, id, status } = leaving;
-  if (status !== "UP") return "";
-  const others = registry.instancesOf(app).filter((each) => each.status === "UP" && each.id !== id);
-  if (others.length === 0) return ` This leaves no instance up in ${app}.`;
-  /** @param {Instance} instance */
-  const addresses = ({ vip }) => vip.toLowerCase().split(",").map((name) => name.trim()).filter(Boolean);
-  const served = new Set([...others.flatMap(addresses), ...leaving.hostNames]);
-  const lost = addresses(leaving).find((name) => !served.has(name));
-  return lost ? ` This leaves no instance up in ${app} at the virtual address ${lost}.` : "";
-}
-
-/** @param {Instance} instance @param {import("./registry.js").Registry} registry @returns {Action} */
-export function drain(instance, registry) {
+/** @param {Instance} instance @returns {Action} */
+export function drain(instance) {
   const path = pathOf(instance);
   const query = `wait=${DRAIN_WAIT_SECONDS}s&ephemeral=${instance.mode === "ephemeral"}`;
   return {
     title: `Drain ${instance.id} of ${instance.app}?`,
-    effect: `Clients stop calling it until somebody undrains it.${restartNote(instance)}${lastOne(instance, registry)}`,
+    effect: `It receives no traffic until somebody undrains it.${restartNote(instance)}`,
+    ...previews(instance, { override: "OUT_OF_SERVICE" }),
     verb: "Drain",
     commands: [command("drain", instance.app, instance.id)],
     run: async () => {
@@ -130,15 +133,16 @@ export function putBack(instance) {
   return {
     title: `${isDrain ? "Undrain" : "Remove the override of"} ${id} of ${app}?`,
     effect: `The instance gets the status that it ${isDrain ? "had before the drain" : "reports itself"}.`,
+    ...previews(instance, { override: isDrain ? "undrain" : "none" }),
     verb: putBackLabel(override),
     commands: [isDrain ? command("undrain", app, id) : command("override", app, id, "none")],
     run: async () => {
       if (isDrain && (await read(path)).promoted) {
         await change("PUT", `${path}/override?status=UP`);
-        return `${id} has its override UP again.`;
+        return "The override is UP again.";
       }
       await change("DELETE", `${path}/override?ephemeral=${instance.mode === "ephemeral"}`);
-      return `${id} has no override any more.`;
+      return "The override is removed.";
     },
   };
 }
@@ -149,11 +153,12 @@ export function setStatus(instance, status) {
   return {
     title: `Override the status of ${instance.id} of ${instance.app}?`,
     effect: `The override stays until somebody removes it.${restartNote(instance)}`,
+    ...previews(instance, { override: status }),
     verb: "Override status",
     commands: [command("override", instance.app, instance.id, status)],
     run: async () => {
       await change("PUT", `${path}/override?status=${status}`);
-      return `${instance.id} is set to ${plain(status)}.`;
+      return `The override is ${instance.override === status ? "still" : "now"} ${status}.`;
     },
   };
 }
@@ -162,19 +167,21 @@ export function setStatus(instance, status) {
 export const promote = (standby) => ({
   ...setStatus(standby, "UP"),
   title: `Put ${standby.id} of ${standby.app} into service?`,
-  effect: `It reports that it is out of service. With the override UP, it gets calls.${restartNote(standby)}`,
+  effect: `It reports that it is out of service. The override UP replaces that status.${restartNote(standby)}`,
   verb: "Put into service",
 });
 
-/** @param {Instance} instance @param {import("./registry.js").Registry} registry @returns {Action} */
-export function remove(instance, registry) {
+/** @param {Instance} instance @returns {Action} */
+export function remove(instance) {
   const path = `${pathOf(instance)}?ephemeral=${instance.mode === "ephemeral"}`;
   const effect = instance.mode === "persistent"
-    ? "It stays away until somebody registers it again."
-    : "If its process runs, it registers again with its next renewal. To keep calls away, use maintenance instead.";
+    ? "This deletes the entry with its health check. It returns only if somebody adds it again."
+    : "This deregisters it. If its process runs, it registers again with its next heartbeat. " +
+      "To keep traffic away, use maintenance instead.";
   return {
     title: `Remove ${instance.id} from ${instance.app}?`,
-    effect: effect + lastOne(instance, registry),
+    effect,
+    ...previews(instance, { remove: "true" }),
     verb: "Remove",
     isDestructive: true,
     commands: [command("cancel", instance.app, instance.id)],
@@ -182,27 +189,33 @@ export function remove(instance, registry) {
   };
 }
 
-/** @typedef {Record<"where" | "weight" | "metadata" | "unset", string>} Values The fields of the form. */
+/** @typedef {Record<"where" | "weight" | "metadata", string>} Values The fields of the form. */
 
 /** @param {string} text */
-const linesOf = (text) => text.split("\n").map((line) => line.trim()).filter(Boolean);
+export const linesOf = (text) => text.split("\n").map((line) => line.trim()).filter(Boolean);
 
 /** @param {string[]} pairs each `key=value` @returns {Record<string, string>} */
-function metadataOf(pairs) {
+export function metadataOf(pairs) {
   const wrong = pairs.find((pair) => pair.indexOf("=") < 1);
   if (wrong !== undefined) throw new Error(`write metadata as key=value, not as "${printable(wrong)}"`);
   return Object.fromEntries(pairs.map((pair) => pair.split(/=(.*)/s, 2).map((part) => part.trim())));
 }
 
 /** Warns of a line such as `a=1,b=2`. It is not split, because a value may contain commas. @param {string[]} pairs */
-function warningOfLists(pairs) {
+export function warningOfLists(pairs) {
   const list = pairs.map((pair) => /^([^=]+)=(.*,[^,=]+=.*)$/.exec(pair)).find(Boolean);
   return list ? `"${list[2]}" is one value of ${list[1]}. Write each entry on a line of its own.` : undefined;
 }
 
-/** @param {string} app @param {string | null} id null for all that match @param {Values} values @returns {Action} */
-export function setValues(app, id, values) {
-  const [where, pairs, unset] = [values.where, values.metadata, values.unset].map(linesOf);
+/**
+ * @param {string} app
+ * @param {string | null} id null for all that match
+ * @param {Values} values
+ * @param {string[]} unset the keys to remove
+ * @returns {Action}
+ */
+export function setValues(app, id, values, unset) {
+  const [where, pairs] = [values.where, values.metadata].map(linesOf);
   const weight = values.weight.trim().toLowerCase();
   const query = id === null ? where.map((condition) => ["where", condition]) : [["id", id]];
   const path = withQuery(inNamespace(`api/v1/applications/${encodeURIComponent(app)}/values`), query);
@@ -213,17 +226,20 @@ export function setValues(app, id, values) {
   const options = [...each("--weight", linesOf(weight)), ...each("--metadata", pairs), ...each("--unset", unset)];
   return {
     title: `Set the weight or metadata of ${subject} of ${app}?`,
-    effect: "These values replace the registered ones, until somebody removes them or the instance is cancelled. " +
+    effect: "These values replace the registered ones, until somebody removes them or the instance deregisters. " +
       "Instances that register later do not get them.",
+    preview: previewPath([["app", app], ...query, ...(weight === "" ? [] : [["weight", weight]])]),
+    result: previewPath(id === null ? { app } : { app, id }),
     verb: "Apply",
     warning: warningOfLists([...where, ...pairs]),
     commands: [command("set", app, ...chosen, ...options)],
     run: async () => {
-      if (options.length === 0) throw new Error("give a weight, metadata, or a key to remove");
+      if (options.length === 0) throw new Error("enter a weight or metadata, or select a value to remove");
       const metadata = { ...Object.fromEntries(unset.map((key) => [key, null])), ...metadataOf(pairs) };
       const body = { metadata, ...(weight === "" ? {} : { weight: weight === "none" ? null : weight }) };
-      const { changed } = await change("PATCH", path, { body });
-      return `${app}: changed ${count(changed.length, "instance")}.`;
+      const { changed, unchanged = [] } = await change("PATCH", path, { body });
+      const others = unchanged.length === 0 ? "" : ` ${count(unchanged.length, "instance")} already had these values.`;
+      return `Changed ${count(changed.length, "instance")}.${others}`;
     },
   };
 }
@@ -242,57 +258,19 @@ export function release(app, held) {
   };
   return {
     title: `Remove ${count(held.length, "held instance")} of ${app}?`,
-    effect: "They leave all lists. One that still runs registers again.",
+    effect: "This deregisters them. One that still runs registers again with its next heartbeat.",
+    preview: previewPath({ app, held: "true", remove: "true" }),
+    result: previewPath({ app }),
     verb: "Remove",
     isDestructive: true,
     commands: held.map(({ id }) => command("cancel", app, id)),
     run: async () => {
-      // An instance may have renewed while the question was open. The summaries lack those whose lease still runs.
+      // An instance may have recovered while the dialog was open. The summaries lack those whose lease still runs.
       const still = new Set([...heldAt((await read(summaries)).nodes), ...(await read(page)).held].map(keyOf));
       const due = [...paths].filter(([key]) => still.has(key));
-      await runAll(due.map(([, path]) => () => change("DELETE", path).catch(unlessGone)));
-      return `${app}: removed ${count(due.length, "instance")}.`;
-    },
-  };
-}
-
-/** @typedef {Record<"app" | "id" | "host" | "ip" | "port" | "check" | "metadata", string>} Entry */
-
-/** Whether a text has the form of an IPv4 or IPv6 address. @param {string} text */
-export const isIpAddress = (text) => /^(\d{1,3}(\.\d{1,3}){3}|[\da-f]*:[\da-f]*:[\da-f:.]*)$/i.test(text.trim());
-
-/** @param {Entry} entry @returns {Action} */
-export function createEntry(entry) {
-  const [app, host] = [entry.app.trim().toUpperCase(), entry.host.trim()];
-  const id = entry.id.trim() || `${host}:${entry.port}`;
-  // The command resolves a host name. A browser cannot, so the form asks for the address.
-  const ip = isIpAddress(host) ? host : entry.ip.trim() || host;
-  const lines = linesOf(entry.metadata);
-  const pairs = entry.check ? [...lines, `rollcall.check=${entry.check}`] : lines;
-  const path = `${pathOf({ app, id })}?ephemeral=false`;
-  const options = ["--id", host ? id : "ID", "--host", host || "HOST", "--port", entry.port || "PORT"];
-  if (ip !== host) options.push("--ip", ip);
-  options.push(...pairs.flatMap((pair) => ["--metadata", pair]));
-  return {
-    title: "Add a persistent entry",
-    effect: "It needs no renewals, and stays until somebody removes it.",
-    verb: "Add",
-    warning: warningOfLists(lines),
-    commands: [command("register", app || "APP", "--persistent", ...options)],
-    run: async () => {
-      if (ip !== host && !isIpAddress(ip)) {
-        throw new Error(`write the IP address of ${host} in digits, such as 10.0.0.7`);
-      }
-      const metadata = metadataOf(pairs);
-      const instance = {
-        instanceId: id, app, hostName: host, ipAddr: ip, status: "UP", vipAddress: app, secureVipAddress: app, metadata,
-        port: { $: Number(entry.port), "@enabled": "true" }, securePort: { $: 443, "@enabled": "false" },
-        dataCenterInfo: { "@class": "com.netflix.appinfo.InstanceInfo$DefaultDataCenterInfo", name: "MyOwn" },
-      };
-      await change("PUT", path, { body: { instance }, headers: { "If-None-Match": "*" } }).catch((failure) => {
-        throw failure.status === 412 ? new Error(`${app} already has an entry with the id ${id}`) : failure;
-      });
-      return `${id} is registered in ${app}.`;
+      let removed = 0;
+      await runAll(due.map(([, path]) => () => change("DELETE", path).then(() => removed++, unlessGone)));
+      return `Removed ${count(removed, "instance")}.`;
     },
   };
 }

@@ -1,9 +1,10 @@
 // Starts and ends maintenance, and asks how far it is. The node decides each step; the page keeps no timer.
 
 import { command } from "./actions.js";
+import { withControls } from "./advice.js";
 import { announceChange, asError, change, inNamespace, read, Refusal, withQuery } from "./requests.js";
-import { ALL_NAMESPACES, subjectOf } from "./rules.js";
-import { sentence } from "./words.js";
+import { ALL_NAMESPACES, hasConditionsOf, subjectOf } from "./rules.js";
+import { count, sentence } from "./words.js";
 
 /** @typedef {import("./actions.js").Action} Action */
 
@@ -70,47 +71,50 @@ async function repeat(path, repetition, { signal, show }) {
 
 /**
  * @param {Selector} selector
+ * @param {string} subject names the selector
  * @param {{reason: string, for: string}} terms
- * @param {Maintenance | null} shown the preview
- * @param {boolean} takesLast whether the user has agreed to take the last instances of `shown.lastOf`
+ * @param {import("../parts/preview.js").Guard} guard
+ * @param {Rule | undefined} known the rule with these conditions that the dialog shows
  * @returns {Action}
  */
-export function startMaintenance(selector, terms, shown, takesLast) {
+export function startMaintenance(selector, subject, terms, { shown, takesLast }, known) {
   const options = { "take-last": takesLast, reason: terms.reason.trim(), for: terms.for.trim() };
   const path = maintenancePath("on", selector, options);
-  const lastOf = shown?.lastOf ?? [];
+  const rules = inNamespace("api/v1/maintenance");
   return {
-    title: `Start maintenance of ${subjectOf(selector)}?`,
-    effect: "Calls stay away until the maintenance ends, also after a restart."
+    title: `Start maintenance of ${subject}?`,
+    effect: "These instances receive no traffic until the maintenance ends, also after a restart."
       + (shown?.delaySeconds ? ` Callers need ${shown.delaySeconds} s to follow, and the page shows that wait.` : ""),
     verb: "Start maintenance",
-    isDestructive: lastOf.length > 0,
-    isDisabled: shown === null || (lastOf.length > 0 && !takesLast),
     commands: [commandOf("on", selector, options)],
     run: async (wait) => {
-      if (takesLast && (await preview(path)).lastOf.some((app) => !lastOf.includes(app))) {
-        announceChange();
-        throw new Error("another application would now lose its last instance, so nothing was done");
+      // A second start would replace the rule's terms, and count restarted instances as old.
+      const existing = /** @type {RuleList} */ (await read(rules)).rules.map(({ rule }) => rule);
+      if (!known && existing.some((rule) => hasConditionsOf(selector, rule))) {
+        throw new Error(`${subject} is already in maintenance, so nothing was changed`);
       }
       await repeat(path, `${path}&resume=true`, wait);
-      return `Maintenance of ${subjectOf(selector)} has started. The table "Maintenance" says when a stop is safe.`;
+      return `Maintenance of ${subject} has started. The table "Maintenance" says when a stop is safe.`;
     },
   };
 }
 
-/** @param {Selector} rule @param {Options} options @param {Maintenance | null} shown the preview @returns {Action} */
+/** @param {Selector} rule @param {Options} options @param {Preview | null} shown @returns {Action} */
 export function endMaintenance(rule, options, shown) {
   const path = maintenancePath("off", rule, options);
   return {
     title: `End maintenance of ${subjectOf(rule)}?`,
-    effect: "The instances get calls again.",
+    effect: "The instances receive traffic again, unless something else keeps them out.",
     verb: shown?.waitsFor === "INSTANCES" ? "Wait, then end" : "End maintenance",
     isDestructive: options.force === true,
     commands: [commandOf("off", rule, options)],
     run: async (wait) => {
-      const { state, message } = await repeat(path, path, wait);
-      if (state !== "DONE") throw new Error(message);
-      return `Maintenance of ${subjectOf(rule)} has ended.`;
+      const { state, message, instances, matches, warnings } = await repeat(path, path, wait);
+      const out = instances.filter(({ problem }) => problem);
+      const back = `Traffic goes to ${matches - out.length} of its ${count(matches, "instance")}.`;
+      const causes = state !== "DONE" ? [sentence(message)] : [`Maintenance of ${subjectOf(rule)} has ended.`, back,
+        ...out.slice(0, 1).map(({ instance, problem }) => `${instance.id} ${problem}.`)];
+      return withControls([...causes, ...warnings.map((text) => `${text}.`)].join(" "));
     },
   };
 }

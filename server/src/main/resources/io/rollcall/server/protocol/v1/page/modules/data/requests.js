@@ -58,7 +58,9 @@ export async function send(path, options = {}) {
   // A late answer to a request with an earlier token says nothing about the present one.
   if (response.status === 401 && token === sessionStorage.getItem(TOKEN)) dispatchEvent(new Event(LOGIN_NEEDED));
   const problem = await response.json().catch(() => null);
-  throw new Refusal(response.status, problem?.detail ?? `the node answers ${response.status}`, problem);
+  const advice = ["NO_QUORUM", "IN_DOUBT"].includes(problem?.code)
+    ? ". Persistent entries need a majority of the Raft members, which the view Cluster shows" : "";
+  throw new Refusal(response.status, (problem?.detail ?? `the node answers ${response.status}`) + advice, problem);
 }
 
 /** Keeps the token of a login for this tab. @param {Response} response */
@@ -86,6 +88,22 @@ export function logOut() {
   const hadToken = sessionStorage.getItem(TOKEN) !== null;
   sessionStorage.removeItem(TOKEN);
   return hadToken;
+}
+
+/** Forgets the token, and has all nodes revoke it. Returns a warning if some node may still accept it. */
+export async function revokeToken() {
+  if (sessionStorage.getItem(TOKEN) === null) return "";
+  const answer = read("page/token", { method: "DELETE", keepalive: true });
+  logOut();
+  const start = "This tab has forgotten your token, but";
+  try {
+    const nodes = (await answer).unconfirmed.join(", ");
+    return nodes && `${start} these nodes have not confirmed that it is revoked: ${nodes}.`;
+  } catch (failure) {
+    if (failure instanceof Refusal && failure.status === 401) return "";
+    const cause = failure instanceof Refusal ? failure.message : "the node does not answer";
+    return `${start} it stays valid until it expires: ${cause}.`;
+  }
 }
 
 export const announceChange = () => dispatchEvent(new Event(CHANGED));

@@ -27,8 +27,9 @@ export const mayChangeInstance = (identity, { app, origin }) => origin === "" &&
 export const mayChangeRule = (identity, { app }) => (app ? mayChange(identity, app) : mayOperate(identity));
 
 /** @param {Identity} identity */
-export function rightsOf({ role, patterns }) {
-  if (role === "admin") return "may change everything";
-  if (role === "operate" || patterns.includes("*")) return "may change all instances";
-  return role === "register" ? `may change ${patterns.join(", ")}` : "may only read";
+export function rightsOf({ role, patterns, namespaces }) {
+  const where = namespaces.length === 0 || namespaces.includes("*") ? "" : ` in ${namespaces.join(", ")}`;
+  if (role === "admin") return `may change everything${where}`;
+  if (role === "operate" || patterns.includes("*")) return `may change all instances${where}`;
+  return role === "register" ? `may change ${patterns.join(", ")}${where}` : `may only read${where}`;
 }

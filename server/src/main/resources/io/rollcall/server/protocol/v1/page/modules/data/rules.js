@@ -31,6 +31,10 @@ export const matches = ({ app, id, host, zone, where }, instance) => instance.or
   && (!host || instance.hostNames.includes(host))
   && where.every((pair) => Object.entries(instance.allMetadata).some((entry) => entry.join("=") === pair));
 
+/** Whether a rule of the page's namespace selects by the same conditions. @param {Selector} one @param {Rule} rule */
+export const hasConditionsOf = (one, rule) => [ALL_NAMESPACES, namespace()].includes(rule.namespace)
+  && subjectOf({ ...one, namespace: "" }) === subjectOf({ ...rule, namespace: "" });
+
 /** Polls the rules. The newest comes first. */
 export function useRules() {
   /** @type {import("./requests.js").Polled<RuleList>} */
@@ -57,4 +61,16 @@ export function useRules() {
 export function rulesOf(instances, rules, isNamed = () => false) {
   const out = instances.filter(({ status }) => status !== "UP");
   return rules.all.filter((rule) => isNamed(rule) || out.some((instance) => matches(rule, instance)));
+}
+
+/**
+ * Returns the rules of an instance. If it has gone, these are the rules that may cover its successor under a new id.
+ * @param {InstanceName} name
+ * @param {import("../views/shell.js").World} world
+ */
+export function rulesOfName(name, { registry, rules }) {
+  const instance = registry.get(name);
+  if (instance) return rulesOf([instance], rules, ({ app, id }) => app === name.app && id === name.id);
+  return rulesOf(registry.instancesOf(name.app), rules, ({ app }) => app === name.app)
+    .filter(({ id }) => !id || id === name.id);
 }

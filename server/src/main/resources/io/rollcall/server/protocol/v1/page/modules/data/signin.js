@@ -7,7 +7,7 @@ import { keepToken, read, Refusal, send } from "./requests.js";
 const PATH = "api/v1/login";
 const PENDING = `rollcall-sign-in ${ROOT}`;
 
-/** This time-out is long, because the node may send several requests to the provider. */
+/** This timeout is long, because the node may send several requests to the provider. */
 const REDEEM_TIMEOUT_MILLIS = 60_000;
 
 /** @typedef {{verifier: string, state: string, href: string}} Pending */
@@ -50,7 +50,7 @@ async function redeem(answer, pending) {
   }
   if (answer.has("error")) {
     const cause = [answer.get("error"), answer.get("error_description")].filter(Boolean).join(": ");
-    throw new SignInFailure(`the provider refuses the sign-in: ${cause}`);
+    throw new SignInFailure(`the provider rejects the sign-in: ${cause}`);
   }
   await keepToken(await send(PATH, {
     method: "POST",

@@ -2,48 +2,69 @@
 
 import { h } from "../lib/preact.js";
 import { useLayoutEffect, useRef, useState } from "../lib/hooks.js";
-import { createEntry, isIpAddress, setStatus, setValues } from "../data/actions.js";
+import { describeResult, setStatus, setValues } from "../data/actions.js";
+import { withControls } from "../data/advice.js";
+import { grouped } from "../data/registry.js";
 import { asError } from "../data/requests.js";
 import { capital, number, plain, printable, sentence } from "../data/words.js";
 import { button, select, valueOf } from "./basics.js";
+import { checkbox, lastInstanceNotice, previewOf, usePreview } from "./preview.js";
 
 /** @typedef {import("../data/actions.js").Action} Action */
 
 /** @typedef {(outcome: string) => void} Close The outcome is empty if the user cancelled. */
 
 const MOST_COMMANDS = 200;
+const STOPPED = 'You have stopped waiting. The table "Maintenance" shows the rules that apply.';
+
+/** The metadata key of an operator's weight. */
+const WEIGHT = "rollcall.weight";
 
 /**
  * @param {object} props
  * @param {Action} props.action
  * @param {Close} props.close
- * @param {Child} [props.preview] what the action will change
+ * @param {import("./preview.js").Guard} [props.guard] given by a dialog that needs the preview itself
+ * @param {(problem: string | null) => Child} [props.effect] describes an instance of the preview
  * @param {Child} [props.children] the fields of the action
+ * @param {boolean} [props.startsAtCancel] whether Cancel has the focus, so that a second key press confirms nothing
  */
-export function Question({ action, close, preview, children }) {
+export function Question({ action, close, guard: given, effect, children, startsAtCancel = !children }) {
   const dialog = useRef(/** @type {HTMLDialogElement | null} */ (null));
   const outcome = useRef("");
   const [isRunning, setRunning] = useState(false);
   const [failure, setFailure] = useState("");
   const [progress, show] = useState("");
   const wait = useRef(new AbortController());
+  const own = usePreview(given ? null : action.preview ?? null);
+  const guard = given ?? own;
   useLayoutEffect(() => dialog.current?.showModal(), []);
   // A wait ends with its dialog, or when the user changes a field.
   useLayoutEffect(() => () => wait.current.abort(), []);
+  // In a long form, the message would be out of sight.
+  useLayoutEffect(() => void dialog.current?.querySelector(".failure")?.scrollIntoView(), [failure]);
   const mayClose = !isRunning || progress !== "";
+  const isDisabled = isRunning || action.isDisabled || !guard.isReady;
   /** @param {Event} event */
   const submit = async (event) => {
     event.preventDefault();
-    if (isRunning || action.isDisabled) return;
+    dialog.current?.querySelector("#last")?.scrollIntoView({ block: "nearest" });
+    if (isDisabled) return;
     setRunning(true);
     setFailure("");
     wait.current = new AbortController();
     const { signal } = wait.current;
     try {
-      outcome.current = await action.run({ show, signal });
-      dialog.current?.close();
+      await guard.confirm();
+      const done = await action.run({ show, signal });
+      // The change is made, even if its result cannot be read.
+      outcome.current = `${done} ${action.result ? await describeResult(action.result).catch(() => "") : ""}`.trim();
+      // The browser's Back button removes the dialog.
+      if (dialog.current) dialog.current.close();
+      else close(outcome.current);
     } catch (failed) {
-      if (failed !== signal.reason) setFailure(sentence(asError(failed).message));
+      const text = sentence(withControls(asError(failed).message));
+      if (failed !== signal.reason) (dialog.current ? setFailure : close)(text);
       show("");
       setRunning(false);
     }
@@ -52,26 +73,29 @@ export function Question({ action, close, preview, children }) {
   const commands = [...action.commands.slice(0, MOST_COMMANDS), ...(more > 0 ? [`# and ${number(more)} more`] : [])];
   return h("dialog", {
     ref: dialog, "aria-labelledby": "question",
-    onClose: () => close(outcome.current),
+    // A browser closes a dialog at the second Escape, even if the page objects.
+    onClose: () => (mayClose || outcome.current
+      ? close(outcome.current || (progress && STOPPED)) : dialog.current?.showModal()),
     onCancel: (/** @type {Event} */ event) => mayClose || event.preventDefault(),
   }, h("form", { onSubmit: submit, onInput: () => wait.current.abort() },
     h("h2", { id: "question" }, printable(action.title)),
     h("p", { class: "effect" }, printable(action.effect)),
-    preview,
     children,
+    guard.path !== null && previewOf(guard, effect),
+    lastInstanceNotice(guard),
     action.warning && h("p", { class: "notice warn", role: "status" }, printable(action.warning)),
-    h("figure", null,
+    commands.length > 0 && h("figure", null,
       h("figcaption", null, "Equivalent command"),
       h("pre", { tabIndex: 0 }, commands.map(printable).join("\n"))),
-    progress && h("p", { id: "progress", class: "notice info", role: "status" }, printable(progress)),
+    progress && h("p", { id: "progress", class: "notice info", role: "status" }, printable(withControls(progress))),
     failure && h("p", { class: "failure", role: "alert" }, printable(failure)),
     h("footer", null,
-      // Cancel has the focus, so that a second click or key press confirms nothing.
-      h("button", { type: "button", disabled: !mayClose, autofocus: !children, onClick: () => dialog.current?.close() },
+      h("button",
+        { type: "button", disabled: !mayClose, autofocus: startsAtCancel, onClick: () => dialog.current?.close() },
         progress ? "Stop waiting" : "Cancel"),
       h("button", {
-        type: "submit", class: action.isDestructive ? "danger" : "primary",
-        "aria-disabled": isRunning || action.isDisabled,
+        type: "submit", class: action.isDestructive || guard.lastOf.length > 0 ? "danger" : "primary",
+        "aria-disabled": isDisabled,
         onClick: (/** @type {MouseEvent} */ event) => event.detail > 1 && event.preventDefault(),
       }, isRunning ? "Working…" : action.verb))));
 }
@@ -101,47 +125,33 @@ export const binder = (fields, setFields) => (/** @type {keyof T & string} */ na
 /** @param {string} label @param {Child} control @param {string} hint says what to write */
 export const field = (label, control, hint) => h("label", null, label, control, h("small", { class: "quiet" }, hint));
 
-/** @param {string} name @param {boolean} checked @param {() => void} onChange @param {string} label */
-export const checkbox = (name, checked, onChange, label) =>
-  h("label", { class: "check" }, h("input", { type: "checkbox", name, checked, onChange }), label);
-
 /** @param {{app: string, id: string | null, close: Close}} props */
 function ValuesQuestion({ app, id, close }) {
-  const [values, setFields] = useState({ where: "", weight: "", metadata: "", unset: "" });
+  const [values, setFields] = useState({ where: "", weight: "", metadata: "" });
+  const [unset, setUnset] = useState(/** @type {string[]} */ ([]));
   const bound = binder(values, setFields);
+  const guard = usePreview(setValues(app, id, values, []).preview ?? null);
+  const present = grouped(guard.shown?.values ?? [], ({ name }) => name);
+  /** @param {string} key */
+  const textOf = (key) => present.get(key)?.map(({ value }) => value.slice(0, 100)).join(" or ");
+  const keys = [...present.keys()].filter((key) => key !== WEIGHT);
   /** @param {keyof typeof values} name @param {string} placeholder */
   const lines = (name, placeholder) => h("textarea", { ...bound(name), rows: 2, placeholder });
-  return h(Question, { action: setValues(app, id, values), close }, h("div", { class: "fields" },
-    id === null && field("Instances to change", lines("where", "version=2"),
-      "One condition per line: host=…, zone=… or a metadata entry. Empty means all."),
-    field("Weight", h("input", { ...bound("weight"), placeholder: "0.1" }),
-      'From 0 to 10000. "none" restores the registered weight.'),
-    field("Metadata to set", lines("metadata", "owner=anna"), "One key=value per line."),
-    field("Metadata to remove", lines("unset", "owner"), "One key per line, of those that an operator has set.")));
+  const action = setValues(app, id, values, keys.filter((key) => unset.includes(key)));
+  return h(Question, { action, guard, close },
+    h("div", { class: "fields" },
+      id === null && field("Instances to change", lines("where", "version=2"),
+        "One condition per line: host=…, zone=… or a metadata entry. Empty means all."),
+      field("Weight", h("input", { ...bound("weight"), placeholder: "0.1" }), `From 0 to 10000. ${present.has(WEIGHT)
+        ? `An operator has set ${textOf(WEIGHT)}. "none" restores the registered weight.` : "Empty keeps it."}`),
+      field("Metadata to set", lines("metadata", "owner=anna"), "One key=value per line.")),
+    keys.length > 0 && h("div", { id: "unset", role: "group", "aria-label": "Metadata to remove" },
+      h("p", { class: "quiet" }, "Operators have set this metadata. A removal restores the registered value, if any."),
+      keys.map((key) => checkbox("unset", unset.includes(key),
+        () => setUnset(unset.includes(key) ? unset.filter((other) => other !== key) : [...unset, key]),
+        `Remove ${key}=${textOf(key)}`))));
 }
 
 /** @param {import("../views/shell.js").World} world @param {string} app @param {string | null} id null for many */
 export const setValuesButton = (world, app, id) =>
   button("Set weight or metadata", () => world.open((close) => h(ValuesQuestion, { app, id, close })));
-
-/** @param {{app: string, close: Close}} props */
-function EntryQuestion({ app, close }) {
-  const [entry, setEntry] = useState({ app, id: "", host: "", ip: "", port: "", check: "", metadata: "" });
-  const bound = binder(entry, setEntry);
-  const checks = [["", "None"], ["tcp", "TCP connection"], ["http", "HTTP request"]];
-  return h(Question, { action: createEntry(entry), close }, h("div", { class: "fields" },
-    h("label", null, "Application", h("input", { ...bound("app"), required: true, pattern: ".*\\S.*" })),
-    h("label", null, "Instance id (optional)", h("input", { ...bound("id"), placeholder: "host:port" })),
-    h("label", null, "Host", h("input", { ...bound("host"), required: true, pattern: ".*\\S.*" })),
-    h("label", null, "Port", h("input", { ...bound("port"), required: true, type: "number", min: 1, max: 65535 })),
-    entry.host.trim() !== "" && !isIpAddress(entry.host) &&
-      h("label", null, "Fixed IP address (optional)", h("input", bound("ip"))),
-    h("label", null, "Health check",
-      select("Health check", entry.check, checks, (check) => setEntry((last) => ({ ...last, check })))),
-    field("Metadata (optional)", h("textarea", { ...bound("metadata"), rows: 2, placeholder: "zone=a" }),
-      "One key=value per line.")));
-}
-
-/** @param {import("../views/shell.js").World} world */
-export const newEntryButton = (world) => button("Add persistent entry",
-  () => world.open((close) => h(EntryQuestion, { app: world.address.app.toUpperCase(), close })));

@@ -1,28 +1,27 @@
 // The dialogs that start and end maintenance, with the node's preview.
 
-import { Fragment, h } from "../lib/preact.js";
+import { h } from "../lib/preact.js";
 import { useState } from "../lib/hooks.js";
 import { drain } from "../data/actions.js";
+import { withControls } from "../data/advice.js";
 import { codeOf, endMaintenance, maintenancePath, preview, startMaintenance } from "../data/maintenance.js";
-import { asError, usePolled } from "../data/requests.js";
-import { ALL_NAMESPACES, selectorOf } from "../data/rules.js";
-import { printable, sentence } from "../data/words.js";
-import { pending, state } from "./basics.js";
-import { binder, checkbox, field, Question } from "./dialogs.js";
-import { lastInstanceNotice, previewList } from "./preview.js";
+import { asError } from "../data/requests.js";
+import { ALL_NAMESPACES, hasConditionsOf, selectorOf, subjectOf } from "../data/rules.js";
+import { time } from "../data/words.js";
+import { state } from "./basics.js";
+import { binder, field, Question } from "./dialogs.js";
+import { checkbox, usePreview } from "./preview.js";
 
 /** @typedef {import("./dialogs.js").Close} Close */
 
-/** @param {string | null} path */
-const usePreview = (path) => usePolled(path, 2000, preview);
+/** @param {Child} usual the state of an instance without a problem @returns {(problem: string | null) => Child} */
+const problemOr = (usual) => (problem) => (problem ? state("warn", problem) : usual);
 
-/** @param {ReturnType<typeof usePreview>} polled @param {Child} usual the state of an instance without a problem */
-function previewOf({ value, failure }, usual) {
-  if (value === null || failure !== null) return pending(failure);
-  return h(Fragment, null,
-    previewList(value.instances, value.matches, ({ problem }) => (problem ? state("warn", printable(problem)) : usual)),
-    value.warnings.map((text) => h("p", { class: "notice warn" }, printable(sentence(text)))));
-}
+/** @param {Rule} rule @param {boolean} isWidened @param {number} now */
+const describeExisting = (rule, isWidened, now) =>
+  `Maintenance of ${subjectOf(rule)} began at ${time(rule.since, now)}${rule.reason && ` (${rule.reason})`}, and `
+    + `${rule.until ? `ends at ${time(rule.until, now)}` : "has no time limit"}. `
+    + (isWidened ? "The other namespaces get the same terms." : "It keeps these terms, and needs no second start.");
 
 /**
  * For an instance, offers a drain instead if the node refuses the rule.
@@ -35,48 +34,55 @@ function previewOf({ value, failure }, usual) {
 export function StartQuestion({ host, instance, world, close }) {
   const [isWider, setWider] = useState(false);
   const [terms, setTerms] = useState({ reason: "", for: "" });
-  const [agreed, agree] = useState("");
+  const [openedAt] = useState(Date.now);
   const selector = selectorOf(instance
     ? { app: instance.app, ...(isWider ? { host } : { id: instance.id }) }
     : { host, ...(isWider && { namespace: ALL_NAMESPACES }) });
   // The dialog must not change back while the user confirms the drain.
   const [refusal, setRefusal] = useState(instance ? world.rules.refusal : null);
-  const polled = usePreview(refusal === null ? maintenancePath("on", selector, {}) : null);
+  const known = world.rules.all.find((rule) => hasConditionsOf(selector, rule));
+  const isWidened = selector.namespace === ALL_NAMESPACES && known?.namespace !== ALL_NAMESPACES;
+  const path = maintenancePath("on", selector, { "take-over": known !== undefined });
+  const guard = usePreview(refusal === null ? path : null, preview);
   /** @param {Error | null} failure */
   const noteRefusal = (failure) =>
     instance && codeOf(failure) === "NO_MAINTENANCE" && setRefusal(asError(failure).message);
-  noteRefusal(polled.failure);
+  noteRefusal(guard.failure);
   if (instance && refusal !== null) {
-    const warning = `Maintenance is not available: ${refusal}.`;
-    return h(Question, { key: "drain", action: { ...drain(instance, world.registry), warning }, close });
+    const warning = `Maintenance is not available: ${withControls(refusal)}.`;
+    return h(Question, { key: "drain", action: { ...drain(instance), warning }, close });
   }
-  const shown = polled.failure === null ? polled.value : null;
-  const lastOf = shown?.lastOf ?? [];
-  // The agreement applies only to the applications that were shown.
-  const takesLast = lastOf.length > 0 && agreed === lastOf.join();
   const bound = binder(terms, setTerms);
+  // The node limits the rule to the namespaces that the account operates.
+  const isLimited = (world.identity?.namespaces ?? []).some((pattern) => pattern !== ALL_NAMESPACES);
+  const subject = isLimited && isWider && !instance ? `host ${host} in your namespaces` : subjectOf(selector);
   const wider = instance
     ? `Include all instances of ${instance.app} on ${host}, in case a restart changes the id`
-    : "Include other namespaces, as for a reboot";
-  const action = startMaintenance(selector, terms, shown, takesLast);
+    : `Include ${isLimited ? "your " : ""}other namespaces, as for a reboot`;
+  const left = known?.until && `${Math.ceil((Date.parse(known.until) - world.now - Date.now() + openedAt) / 1000)}s`;
+  const action = {
+    ...startMaintenance(selector, subject, known ? { reason: known.reason, for: left ?? "" } : terms, guard, known),
+    ...(known && { warning: describeExisting(known, isWidened, world.now) }),
+    ...(known && !isWidened && { isDisabled: true, commands: [] }),
+  };
   /** A preview does not notice a full table. @type {typeof action.run} */
   const run = (wait) => action.run(wait).catch((failure) => {
-    noteRefusal(failure);
+    // The dialog must get the failure before the drain replaces it, or it would close.
+    setTimeout(() => noteRefusal(failure));
     throw failure;
   });
-  return h(Question, { action: { ...action, run }, close, preview: h(Fragment, null,
-    previewOf(polled, state("info", "will get no calls")),
-    checkbox("wider", isWider, () => setWider(!isWider), printable(wider)),
-    h("div", { class: "fields" },
+  const effect = problemOr(state("info", "will receive no traffic"));
+  return h(Question, { action: { ...action, run }, close, guard, effect, startsAtCancel: true },
+    checkbox("wider", isWider, () => setWider(!isWider), wider),
+    !known && h("div", { class: "fields" },
       field("Reason (optional)", h("input", { ...bound("reason"), maxLength: 200 }), "All readers see it."),
-      field("End after (optional)", h("input", bound("for")), "Such as 2h. It then ends without a check.")),
-    lastInstanceNotice(lastOf, takesLast, () => agree(takesLast ? "" : lastOf.join()))) });
+      field("End after (optional)", h("input", bound("for")), "Such as 90min or 2h. It then ends without a check.")));
 }
 
 const CHECKS = [
-  ["restart", "When the instances have restarted and stay up"],
-  ["no-restart", "When they are up: I have not restarted them (--no-restart)"],
-  ["force", "Now, without a check: they may be down or gone (--force)"],
+  ["restart", "After a restart: when the new processes stay up"],
+  ["no-restart", "Without a restart: when the instances are up"],
+  ["force", "Now: without a check, even if they are down or gone"],
 ];
 
 /** @param {{rule: Rule, close: Close}} props */
@@ -84,12 +90,12 @@ export function EndQuestion({ rule, close }) {
   const [check, choose] = useState("restart");
   const takesOver = rule.hasLogin || rule.reason !== "";
   const options = { "no-restart": check === "no-restart", force: check === "force", "take-over": takesOver };
-  const polled = usePreview(maintenancePath("off", rule, options));
-  return h(Question, { action: endMaintenance(rule, options, polled.value), close, preview: h(Fragment, null,
+  const guard = usePreview(maintenancePath("off", rule, options), preview);
+  const effect = problemOr(options.force ? state("plain", "not checked") : state("good", "ready"));
+  const action = endMaintenance(rule, options, guard.shown);
+  return h(Question, { action, close, guard, effect, startsAtCancel: true },
     h("div", { role: "radiogroup", "aria-label": "When to end" }, CHECKS.map(([value, label]) =>
       h("label", { class: "check" },
         h("input", { type: "radio", name: "check", value, checked: value === check, onChange: () => choose(value) }),
-        label))),
-    previewOf(polled, options.force ? state("plain", "not checked") : state("good", "ready")),
-    polled.value?.matches === 0 && h("p", { class: "notice warn" }, "No registered instance matches this rule.")) });
+        label))));
 }

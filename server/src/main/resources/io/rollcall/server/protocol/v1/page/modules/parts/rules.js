@@ -3,6 +3,7 @@
 import { h } from "../lib/preact.js";
 import { useMemo } from "../lib/hooks.js";
 import { hostLink, link } from "../data/address.js";
+import { withControls } from "../data/advice.js";
 import { maintenancePath, readProgress } from "../data/maintenance.js";
 import { Refusal, usePolled } from "../data/requests.js";
 import { mayChangeRule } from "../data/rights.js";
@@ -34,7 +35,7 @@ function describe(rule, { value, failure }, validFrom) {
   if (value === null) return ASKING;
   const { report, askedAt } = value;
   const isLast = report.lastOf.length > 0;
-  const last = isLast ? ` No other instance is up in ${report.lastOf.join(", ")}.` : "";
+  const last = isLast ? ` No other instance of ${report.lastOf.join(", ")} is healthy.` : "";
   if (report.state !== "DONE") {
     const left = report.secondsLeft ? `, ${report.secondsLeft} s left` : "";
     const tone = isLast ? "bad" : report.state === "WAITING" ? "info" : "warn";
@@ -43,8 +44,8 @@ function describe(rule, { value, failure }, validFrom) {
   if (askedAt < validFrom) return ASKING;
   // The rule may have a misspelled name.
   if (report.matches === 0) return ["plain", "No instance matches."];
-  if (isLast) return ["bad", `It gets no calls any more.${last} Stop it only if you accept that outage.`];
-  // Under any other rule, the same host may still get calls for other instances.
+  if (isLast) return ["bad", `It receives no traffic any more.${last} Stop it only if you accept that outage.`];
+  // Under any other rule, the same host may still receive traffic for other instances.
   const isAll = rule.id || (isWholeHost(rule) && rule.namespace === ALL_NAMESPACES);
   const matching = report.matches === 1 ? "matching instance" : `${number(report.matches)} matching instances`;
   return ["good", isAll ? "You can stop it." : `You can stop the ${matching}.`];
@@ -58,7 +59,7 @@ function RuleState({ rule, world: { registry, version } }) {
   // If somebody ends the rule, or ends and repeats it, the watch shows that before the next answer does.
   const outSince = useMemo(() => (getsCalls ? Infinity : Date.now()), [getsCalls]);
   const [tone, text] = describe(rule, polled, Math.max(outSince, Date.now() - VALID_MILLIS));
-  return h("span", { "aria-live": tone === "good" ? "polite" : "off" }, state(tone, printable(text)));
+  return h("span", { "aria-live": tone === "good" ? "polite" : "off" }, state(tone, printable(withControls(text))));
 }
 
 /** @param {Rule} rule */

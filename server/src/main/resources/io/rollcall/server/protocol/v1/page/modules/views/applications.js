@@ -10,7 +10,7 @@ import { mayRegister } from "../data/rights.js";
 import { age, count, number, printable } from "../data/words.js";
 import { distinct, empty, foreign, heading, quiet, share, sorted, state, table, usePages } from "../parts/basics.js";
 import { Gone } from "../parts/changes.js";
-import { newEntryButton } from "../parts/dialogs.js";
+import { newEntryButton } from "../parts/entries.js";
 import { Elsewhere } from "../parts/elsewhere.js";
 import { applyFilters, filters, isFiltered, nothingMatches } from "../parts/filters.js";
 import { Instances, originMarks } from "../parts/instances.js";

@@ -7,11 +7,12 @@ import { isUnconfirmed, toneOf } from "../data/health.js";
 import { keyOf } from "../data/registry.js";
 import { inNamespace, usePolled, withQuery } from "../data/requests.js";
 import { mayChangeInstance } from "../data/rights.js";
-import { rulesOf } from "../data/rules.js";
+import { rulesOfName } from "../data/rules.js";
 import { capital, duration, printable, sentence, time, withLocalTimes } from "../data/words.js";
 import { button, card, empty, foreign, heading, pending, quiet, state } from "../parts/basics.js";
 import { changeTable } from "../parts/changes.js";
 import { setValuesButton, StatusQuestion } from "../parts/dialogs.js";
+import { editEntryButton } from "../parts/entries.js";
 import {
   flappingMark, renewed, statusWithMarks, useLeases, useTraffic, weightAndShare, whoFollowsWeights,
 } from "../parts/instances.js";
@@ -41,8 +42,9 @@ function actions(instance, world) {
     instanceButtons(instance, world),
     button("Override status", () => world.open((close) => h(StatusQuestion, { instance, close }))),
     setValuesButton(world, instance.app, instance.id),
+    instance.mode === "persistent" && editEntryButton(world, instance),
     hostButtons({ name: instance.host, registered: neighbours }, world)[0],
-    button("Remove", () => world.ask(remove(instance, registry)), { class: "risky" }));
+    button("Remove", () => world.ask(remove(instance)), { class: "risky" }));
 }
 
 /**
@@ -124,7 +126,7 @@ export function InstanceView({ world }) {
   const { value: story, failure } = usePolled(withQuery(inNamespace("page/story"), name), 1000);
   const metadata = instance?.metadata
     .map(([key, value]) => /** @type {[Child, Child]} */ ([foreign(key), foreign(value)]));
-  const rules = rulesOf(instance ? [instance] : [], world.rules, ({ app, id }) => app === name.app && id === name.id);
+  const rules = rulesOfName(name, world);
   return h(Fragment, null,
     h("nav", { class: "path", "aria-label": "Path" },
       h("a", { href: link({}) }, "Applications"), h("a", { href: link({ app: name.app }) }, foreign(name.app))),

@@ -2,11 +2,12 @@
 
 import { h } from "../lib/preact.js";
 import { useLayoutEffect, useRef, useState } from "../lib/hooks.js";
-import { logIn, Refusal } from "../data/requests.js";
+import { link, namespace, PUBLIC } from "../data/address.js";
+import { inNamespace, logIn, read, Refusal } from "../data/requests.js";
 import { beginSignIn, offersSignIn, SignInFailure } from "../data/signin.js";
 import { printable, sentence } from "../data/words.js";
 
-const ENDED = "Your login has ended, or its access was removed. Log in again.";
+const ENDED = "Your session has expired, or your access was removed. Log in again.";
 
 /** @param {unknown} failure */
 function explain(failure) {
@@ -14,8 +15,15 @@ function explain(failure) {
   return hasCause ? sentence(printable(failure.message)) : "The node does not answer. Try again, or open another node.";
 }
 
-/** @param {{hasEnded: boolean, signIn?: Promise<void>, done: () => void}} props */
-export function Login({ hasEnded, signIn, done }) {
+/** The URL may name a namespace of the previous account. The shell then finds one for this account. */
+async function leaveForbiddenNamespace() {
+  const isForbidden = namespace() !== PUBLIC
+    && await read(inNamespace("page.json")).then(() => false, (failure) => failure.status === 403);
+  if (isForbidden) location.replace(link({ ns: PUBLIC }));
+}
+
+/** @param {{hasEnded: boolean, signIn?: Promise<void>, logout?: Promise<string>, done: () => void}} props */
+export function Login({ hasEnded, signIn, logout, done }) {
   const [message, setMessage] = useState(hasEnded ? ENDED : "");
   const [isRunning, setRunning] = useState(false);
   const [isSigningIn, setSigningIn] = useState(signIn !== undefined);
@@ -31,7 +39,8 @@ export function Login({ hasEnded, signIn, done }) {
     document.title = "Log in · Rollcall";
     name.current?.focus();
     offersSignIn().then(setHasProvider);
-    signIn?.then(done, failSignIn);
+    signIn?.then(leaveForbiddenNamespace).then(done, failSignIn);
+    logout?.then((warning) => warning && setMessage(printable(warning)));
   }, []);
   /** @param {Event} event */
   const submit = async (event) => {
@@ -40,6 +49,7 @@ export function Login({ hasEnded, signIn, done }) {
     setRunning(true);
     try {
       await logIn(name.current.value.trim(), secret.current.value);
+      await leaveForbiddenNamespace();
       done();
     } catch (failure) {
       const isWrong = failure instanceof Refusal && failure.status === 401;

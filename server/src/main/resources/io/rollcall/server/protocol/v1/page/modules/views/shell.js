@@ -5,7 +5,7 @@ import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "../lib/ho
 import { link, namespace, PUBLIC, ROOT, useAddress } from "../data/address.js";
 import { problemsOf } from "../data/health.js";
 import { keyOf, Registry } from "../data/registry.js";
-import { inNamespace, LOGIN_NEEDED, logOut, openWithToken, Refusal, usePolled } from "../data/requests.js";
+import { inNamespace, LOGIN_NEEDED, logOut, openWithToken, Refusal, revokeToken, usePolled } from "../data/requests.js";
 import { rightsOf } from "../data/rights.js";
 import { useRules } from "../data/rules.js";
 import { useWatch } from "../data/watch.js";
@@ -43,6 +43,7 @@ import { Plots } from "./plots.js";
  * @property {import("../data/health.js").Problem[]} problems
  * @property {import("../data/health.js").Problem[]} raftProblems a part of them
  * @property {(dialog: Dialog) => void} open
+ * @property {(outcome: string) => void} tell
  * @property {(action: import("../data/actions.js").Action) => void} ask
  */
 
@@ -59,7 +60,7 @@ const EMPTY = new Registry();
  */
 export function Page({ signIn }) {
   const address = useAddress();
-  const [login, setLogin] = useState(/** @type {{hasEnded: boolean, signIn?: Promise<void>} | null} */ (
+  const [login, setLogin] = useState(/** @type {Omit<Parameters<typeof Login>[0], "done"> | null} */ (
     signIn && { hasEnded: false, signIn }));
   useLayoutEffect(() => {
     const ask = () => {
@@ -69,10 +70,7 @@ export function Page({ signIn }) {
     addEventListener(LOGIN_NEEDED, ask);
     return () => removeEventListener(LOGIN_NEEDED, ask);
   }, []);
-  const leave = () => {
-    logOut();
-    setLogin({ hasEnded: false });
-  };
+  const leave = () => setLogin({ hasEnded: false, logout: revokeToken() });
   if (login) return h(Login, { ...login, done: () => setLogin(null) });
   return h(NamespaceGuard, { key: namespace(), address, leave });
 }
@@ -155,7 +153,8 @@ function useDialog(view) {
     setOpen(null);
     setOutcome(result);
   };
-  return { dialog: open?.dialog(close), outcome, open: (/** @type {Dialog} */ dialog) => setOpen({ dialog, view }) };
+  return { dialog: open?.dialog(close), outcome, close,
+    open: (/** @type {Dialog} */ dialog) => setOpen({ dialog, view }) };
 }
 
 /** @param {Address} address */
@@ -194,7 +193,7 @@ function Shell({ address, leave, identity, readable }) {
 
   const [tab, tabLabel] = TABS.find(([name]) => name === address.view) ?? TABS[0];
   const view = [tab, address.app, address.id, address.host].join("/");
-  const { dialog, outcome, open } = useDialog(view);
+  const { dialog, outcome, open, close: tell } = useDialog(view);
   useKeyboard(view);
   const { node: ofNode = [], raft: ofRaft = [] } = findings.value ?? {};
   const problems = problemsOf([...(summaries.value?.holds ?? []), ...ofNode, ...ofRaft], now);
@@ -202,7 +201,7 @@ function Shell({ address, leave, identity, readable }) {
   const world = {
     address, registry, version: watched.version, now, identity: identity.value, verdicts, lost, marks, nodes, cluster,
     rules, problems, raftProblems: problemsOf(ofRaft, now),
-    open, ask: (action) => open((close) => h(Question, { action, close })),
+    open, tell, ask: (action) => open((close) => h(Question, { action, close })),
   };
   const title = [address.id || address.app || address.host || tabLabel, page.value?.node, "Rollcall"];
   useEffect(() => {
