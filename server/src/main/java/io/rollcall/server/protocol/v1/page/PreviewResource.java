@@ -97,10 +97,12 @@ public record PreviewResource(NodeContext node) {
                 .toList();
         List<Row> rows = new ArrayList<>();
         List<LiveInstance> taken = new ArrayList<>();
-        for (LiveInstance each : matches) {
+        boolean mayTake = remove || override != null || Overlay.hasWeightZero(edit.set());
+        for (LiveInstance each :
+                matches.stream().limit(mayTake ? matches.size() : MOST_ROWS).toList()) {
             InstanceState state = remove ? null : stateAfter(each.key(), override, edit);
             String problem = state == null ? "is removed" : problem(each, state);
-            if (problem != null && receivesTraffic(each)) {
+            if (mayTake && problem != null && receivesTraffic(each)) {
                 taken.add(each);
             }
             rows.add(new Row(new Name(namespace.name(), name.shown(), each.key().id()), problem));
@@ -112,7 +114,7 @@ public record PreviewResource(NodeContext node) {
                 node.config().fallbacks().joined(namespace));
         return Documents.response(new Preview(
                 rows.stream().limit(MOST_ROWS).toList(),
-                rows.size(),
+                matches.size(),
                 survivors.lossBy(name, taken).stream()
                         .map(loss -> loss.describe(name.shown()))
                         .toList(),
