@@ -13,6 +13,7 @@ import io.rollcall.server.maintenance.rules.Baseline;
 import io.rollcall.server.maintenance.rules.Rulebook;
 import io.rollcall.server.maintenance.rules.TableFullException;
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.node.VirtualPorts;
 import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.server.platform.network.PortConnector;
 import io.rollcall.server.registry.selectors.RuleTarget;
@@ -73,6 +74,17 @@ class PipelinesTest {
         setPort(PortConnector.Result.ACCEPTED);
         expect("on" + FIRST, "DONE");
         send(first(), 2);
+
+        expect("off wait=12s" + FIRST, "DONE");
+    }
+
+    @Test
+    void a_client_on_localhost_gets_a_probe_at_another_address_of_the_machine() {
+        Instance local = Instance.of("ORDERS", "1", "web-1", VirtualPorts.OWN_ADDRESS, new Port(81, true))
+                .withLease(first().lease());
+        node.ports.set(VirtualPorts.OWN_ADDRESS, 81, PortConnector.Result.ACCEPTED);
+        expect("on" + FIRST, "DONE");
+        send(local.withLastDirtyTimestamp(first().lastDirtyTimestamp()), 2);
 
         expect("off wait=12s" + FIRST, "DONE");
     }
