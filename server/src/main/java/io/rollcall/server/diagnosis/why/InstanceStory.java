@@ -1,6 +1,7 @@
 package io.rollcall.server.diagnosis.why;
 
 import io.rollcall.client.model.InstanceKey;
+import io.rollcall.replication.record.HoldReason;
 import io.rollcall.server.api.ClusterDocument;
 import io.rollcall.server.api.HistoryDocument;
 import io.rollcall.server.api.ProtectionDocument;
@@ -51,7 +52,10 @@ public final class InstanceStory {
                     .map(words -> "It " + words + ".")
                     .orElseGet(() -> ofHeld(key, facts, protection)));
             if (facts.listed().skipped()) {
-                story.add("Callers get it as UNKNOWN until it sends a heartbeat or registers.");
+                boolean isProbed =
+                        HoldReason.UNREACHABLE.name().equals(facts.listed().holdReason());
+                story.add("Callers get it as UNKNOWN until it sends a heartbeat or registers"
+                        + (isProbed ? ", or its port accepts." : "."));
             }
             Optional.ofNullable(facts.document().stillOffered()).ifPresent(story::add);
         } else if (facts.vouchedBy().isPresent()) {

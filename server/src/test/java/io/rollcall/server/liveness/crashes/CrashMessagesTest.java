@@ -63,6 +63,19 @@ class CrashMessagesTest {
     }
 
     @Test
+    void why_names_the_probes_that_the_peers_of_a_stopped_home_have_made() {
+        fleet.start(cluster.node("b"), "SHOP", "10.0.0.2");
+        cluster.nodes().forEach(node -> node.ports.set("10.0.0.2", 8_080, PortConnector.Result.ACCEPTED));
+        fleet.pass(3);
+        shop.renews = false;
+        cluster.member("a").stop();
+        fleet.pass(20);
+
+        assertThat(out("b", "why shop 10.0.0.9"))
+                .contains("at c: has lost its home, and failed two probes", "or its port accepts");
+    }
+
+    @Test
     void a_dead_host_within_its_lease_is_neither_expired_nor_worth_a_wait() {
         fleet.startWitness(cluster.node("a"));
         shop.fallSilent(PortConnector.Result.UNANSWERED);
