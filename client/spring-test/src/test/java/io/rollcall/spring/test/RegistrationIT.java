@@ -102,7 +102,7 @@ class RegistrationIT {
             awaitOrders();
             assertThat(server.json("api/v1/instances/ORDERS/first/history").findValuesAsText("says"))
                     .startsWith("registered", "changed from STARTING to UP")
-                    .endsWith("was set to OUT_OF_SERVICE", "was cancelled");
+                    .endsWith("was set to OUT_OF_SERVICE", "was deregistered");
             orders.start();
             awaitOrders(UP);
         }

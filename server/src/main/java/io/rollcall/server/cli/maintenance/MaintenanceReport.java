@@ -46,7 +46,7 @@ final class MaintenanceReport {
     }
 
     private static String untilTimeout(Duration elapsed, Duration limit) {
-        return "time-out in " + Words.time(limit.minus(elapsed));
+        return "timeout in " + Words.time(limit.minus(elapsed));
     }
 
     private void printLine(String progress, String rest, Duration elapsed) {
@@ -95,7 +95,7 @@ final class MaintenanceReport {
         boolean isPreview = result.has(State.PREVIEW);
         if (!result.lastOf().isEmpty()) {
             console.out()
-                    .println(Words.printable("This takes the last living instance of "
+                    .println(Words.printable("This takes the last healthy instance of "
                             + String.join(", ", result.lastOf()) + (isPreview ? ", and needs --take-last." : ".")));
         }
         console.out().println((isPreview ? "Dry run: " : "Done: ") + Words.printable(result.message()) + ".");

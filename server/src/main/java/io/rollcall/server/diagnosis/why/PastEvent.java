@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -85,7 +86,7 @@ public record PastEvent(
         for (PastEvent event : events.values().stream()
                 .sorted(Comparator.comparing(PastEvent::at))
                 .toList()) {
-            List<String> change = List.of(event.id, event.says);
+            List<String> change = Arrays.asList(event.id, event.says);
             if (!event.repeats(kept.get(change))) {
                 kept.put(change, event);
                 merged.add(event);

@@ -128,7 +128,7 @@ final class OnOperation implements Coordinator.Operation {
         if (coordinator.active(targets).isEmpty()) {
             throw new ProblemException(
                     ProblemCode.PRECONDITION_FAILED,
-                    "the rule has ended, so its instances may get calls; run rollcall maintenance on again");
+                    "the rule has ended, so its instances may receive traffic; run rollcall maintenance on again");
         }
     }
 
@@ -299,7 +299,8 @@ final class OnOperation implements Coordinator.Operation {
         if (!unproven.isEmpty()) {
             return Progress.waiting(
                     Wait.INSTANCES,
-                    "another instance of " + unproven.get(0) + " to renew, because its node has restarted or is silent",
+                    "another instance of " + unproven.get(0)
+                            + " to send a heartbeat, because its node has restarted or is silent",
                     List.of(),
                     List.of());
         }
@@ -361,7 +362,7 @@ final class OnOperation implements Coordinator.Operation {
                 .orElse("start another instance");
         return new ProblemException(
                 ProblemCode.LAST_INSTANCE,
-                "the rule takes the last living instance of " + Excerpt.of(String.join(", ", lastOf), 120) + "; "
+                "the rule takes the last healthy instance of " + Excerpt.of(String.join(", ", lastOf), 120) + "; "
                         + outcome + "; " + remedy + ", or add --take-last");
     }
 

@@ -71,7 +71,7 @@ record ReturnCheck(
         }
         return harmful == 0
                 ? Optional.empty()
-                : waiting(Words.counted(harmful, "instance") + " that must not get calls yet", unready);
+                : waiting(Words.counted(harmful, "instance") + " that must not receive traffic yet", unready);
     }
 
     /** Whether an instance gets no calls after the end of the rule either. A new weight can remove its obstacle. */
@@ -104,7 +104,7 @@ record ReturnCheck(
             return match.whyNotLiving();
         }
         if (match.shown().isRemembered()) {
-            return "has not renewed since the restart of the registry";
+            return "has sent no heartbeat since the restart of the registry";
         }
         Boolean hasPassed = checks.get(match.key());
         if (hasPassed != null) {

@@ -207,7 +207,7 @@ record Selection(MaintenanceParts node, MaintenanceRequest request, List<RuleTar
                 .filter(key -> ownInstances(node, request, covered(targets), Set.of())
                         .noneMatch(each -> each.encoded().instance().metadata().containsKey(key)))
                 .map(key -> "no instance has the metadata key '" + Excerpt.of(key)
-                        + "'; if it is misspelled, new instances get calls at once");
+                        + "'; if it is misspelled, new instances receive traffic at once");
     }
 
     /** Warns of a host without instances, because its name may be misspelled. */

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
  */
 record StableTime(Coordinator coordinator, ReturnCheck check) {
     private static final String SILENT =
-            "may have crashed: it has not renewed, accepted a probe or passed a check since the stable time";
+            "may have crashed: it has not sent a heartbeat, accepted a probe or passed a check since the stable time";
 
     /** Returns what a request would wait for first. */
     static Optional<Progress> preview(ReturnCheck check) {
@@ -81,7 +81,7 @@ record StableTime(Coordinator coordinator, ReturnCheck check) {
                 : wait;
         return CompletableFuture.completedFuture(
                 coordinator.active(check.selection().targets()).isEmpty()
-                        ? progress.after("the rule has expired, so its instances may get calls")
+                        ? progress.after("the rule has expired, so its instances may receive traffic")
                         : progress);
     }
 }

@@ -53,8 +53,9 @@ public final class InstanceHistory {
     /** How often all namespaces are searched for old events. */
     private static final Duration SWEEP_INTERVAL = Duration.ofMinutes(1);
 
-    /** Within one millisecond, the numbers of the writes tell the order. */
+    /** Within one millisecond, the numbers of the writes tell the order. Derived states follow the writes. */
     private static final Comparator<InstanceEvent> IN_ORDER = Comparator.comparingLong(InstanceEvent::atMillis)
+            .thenComparing(event -> EventType.isSeenByEachNode(event.type().name()))
             .thenComparing(InstanceEvent::write, Comparator.nullsFirst(Comparator.comparingLong(Dot::seq)));
 
     private final InstantSource wall;

@@ -99,7 +99,9 @@ class TimesAfterRestartTest {
 
         for (LocalNode node : cluster.nodes()) {
             assertThat(node.json("/api/v1/instances/ORDERS/dead/history").findValuesAsText("says"))
-                    .containsExactly("expired, because it did not register again after the node had restarted");
+                    .containsExactly(
+                            "has sent no heartbeat since the nodes restarted. It is held and skipped (no traffic)",
+                            "expired, because it did not register again after the node had restarted");
         }
     }
 

@@ -201,7 +201,7 @@ class TrueCausesTest {
                             .json("/page/story?app=ORDERS&id=o-1")
                             .path("cause")
                             .asText())) {
-                assertThat(text).contains(cause).doesNotContain("renewed", "held", "expires");
+                assertThat(text).contains(cause).doesNotContain("sent a heartbeat", "held", "Without another");
             }
             assertThat(CommandRun.at(restarted, "ls", "ORDERS").out())
                     .contains("not since the restart, remembered for 80 s more");

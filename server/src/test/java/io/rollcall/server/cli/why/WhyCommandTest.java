@@ -101,6 +101,7 @@ class WhyCommandTest {
                             "Lost instances:",
                             "- TIME: s-1 (10.0.0.1:8080, s-1.example) was set to DOWN",
                             "- TIME: s-2 (10.0.0.1:8080, s-2.example) was deregistered",
+                            "Next: Clients deregister when they stop. Start the instances again.",
                             "If it need not run any more: rollcall retire SHOP",
                             "If outages.required has its name, remove it there first. For a job, use outages.optional.",
                             "SHOP at node a now:",

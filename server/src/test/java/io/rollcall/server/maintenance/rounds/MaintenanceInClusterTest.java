@@ -215,7 +215,7 @@ class MaintenanceInClusterTest {
         assertThat(at("c", ON + " resume delay=0s wait=1s")).startsWith("INSTANCES");
         start(2);
         assertThat(at("c", ON + " resume delay=0s")).startsWith("DONE");
-        assertThat(at("a", OFF + " no-restart wait=0s")).contains("0 of 1", "has not renewed");
+        assertThat(at("a", OFF + " no-restart wait=0s")).contains("0 of 1", "heartbeat");
     }
 
     @Test

@@ -80,7 +80,7 @@ class MaintenanceTest {
         expect("off" + FIRST, "INSTANCES", "1 has not restarted");
 
         start("ORDERS", "random", 1);
-        expect("off" + FIRST, "INSTANCES", "must not get calls", "1 is an old registration");
+        expect("off" + FIRST, "INSTANCES", "must not receive traffic", "1 is an old registration");
         node.pass(Duration.ofSeconds(50));
         expect("off" + FIRST, "DONE");
     }

@@ -205,7 +205,7 @@ class JoinedPodsTest {
 
     private static void assertLast(LocalNode node, String host, boolean isLast) {
         CommandRun run = CommandRun.at(node, "maintenance", "on", "--dry-run", "--host", host);
-        assertThat((run.out() + run.err()).contains("last living instance"))
+        assertThat((run.out() + run.err()).contains("last healthy instance"))
                 .as("%s", run)
                 .isEqualTo(isLast);
     }

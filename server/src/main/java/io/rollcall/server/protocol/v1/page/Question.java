@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.v1.page;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.Namespace;
@@ -21,7 +22,7 @@ record Question(
         String app,
         List<String> ids,
         String filter,
-        @Nullable String kind,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String kind,
         boolean showsAuthors) {
     /** Each topic fills one part of the {@link NodeAnswer}. */
     enum Topic {

@@ -65,7 +65,7 @@ class CausesBrowserTest extends HeadlessBrowserTest {
         node.put("/api/v1/instances/ORDERS/o-1/override?status=OUT_OF_SERVICE").expect(204);
         node.pass(Duration.ofSeconds(40));
         visit("");
-        see("#applications td.notes", "1 out of service · 1 with a status set by an operator");
+        see("#applications td.notes", "1 out of service, set by an operator");
 
         press("ORDERS");
         press("o-1");
@@ -113,11 +113,7 @@ class CausesBrowserTest extends HeadlessBrowserTest {
         node.override(node.register("STOCK", "s-2"), InstanceStatus.OUT_OF_SERVICE);
         visit("");
 
-        see(
-                "#applications td.notes",
-                "1 more lost in the last hour",
-                "1 out of service · 1 with a status set by an operator",
-                "");
+        see("#applications td.notes", "1 more lost in the last hour", "1 out of service, set by an operator", "");
         see("#applications .health .state", "Degraded", "Healthy", "Healthy");
     }
 

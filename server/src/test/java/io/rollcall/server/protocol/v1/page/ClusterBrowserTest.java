@@ -137,7 +137,7 @@ class ClusterBrowserTest extends HeadlessBrowserTest {
             assertThat(CommandRun.at(first, "ls").out()).contains("14         " + String.join(", ", counts));
             see(".chip", counts);
             see("#applications td.up", "3 of 14");
-            read("#applications td.notes", String.join(" · ", List.of(counts).subList(1, counts.length)));
+            see("#applications td.notes", "1 down · 1 out of service, set by an operator · " + counts[3]);
         }
     }
 

@@ -59,7 +59,7 @@ class HostsBrowserTest extends HeadlessBrowserTest {
         press("Hosts");
         see(HOSTS, "vm-4", "vm-3", "vm-2", "vm-1");
         see(STATES, "Lost", "Degraded", "Out of service", "Up");
-        see("#hosts td.notes", "2 lost", "1 down", "1 out of service · 1 with a status set by an operator", "");
+        see("#hosts td.notes", "2 lost", "1 down", "1 out of service, set by an operator", "");
         see("#hosts td.action", "", "Start maintenance", "Start maintenance", "Start maintenance");
         see("nav .badge", "2");
         see("#summary", "4 hosts · 2 in trouble");

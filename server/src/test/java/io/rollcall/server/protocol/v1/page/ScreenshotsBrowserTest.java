@@ -202,7 +202,7 @@ class ScreenshotsBrowserTest extends HeadlessBrowserTest {
     @Test
     void each_view_has_labels_and_contrast_and_fits_a_phone(@TempDir Path folder) throws IOException {
         try (VirtualCluster cluster = new VirtualCluster(folder, 3)
-                .set("self-preservation.enabled=false")
+                .set("self-preservation.enabled=false", "health.enabled=true", "health.ephemeral=false")
                 .start()) {
             runShop(cluster);
             open(cluster.node("a").url());

@@ -67,11 +67,15 @@ export const notesOf = (counts) =>
 export function census(instances, marks) {
   const groups = { ...ZEROS };
   for (const instance of instances) groups[groupOf(instance, marks)]++;
-  const notes = () => notesOf([
-    ...GROUPS.filter((name) => name !== "UP")
-      .map((name) => /** @type {[number, string]} */ ([groups[name], groupWords(name)])),
-    [instances.filter(({ override }) => override !== null).length, "with a status set by an operator"],
-  ]);
+  const notes = () => {
+    const overridden = instances.filter(({ override }) => override !== null).map((each) => groupOf(each, marks));
+    return GROUPS.filter((name) => groups[name] > 0).flatMap((name) => {
+      const set = overridden.filter((group) => group === name).length;
+      if (name === "UP") return notesOf([[set, "set to up by an operator"]]);
+      const author = set === 0 ? "" : `, ${set < groups[name] ? `${number(set)} of them ` : ""}set by an operator`;
+      return `${number(groups[name])} ${groupWords(name)}${author}`;
+    });
+  };
   return { groups, notes };
 }
 
@@ -85,8 +89,8 @@ export function census(instances, marks) {
  */
 export function healthOf(name, verdict, instances, marks, lost) {
   const counted = census(instances, marks);
-  const notes = [...counted.notes(), ...notesOf(
-    [[verdict?.flapping.length ?? 0, "flapping (keeps failing)"], [lost.length, "more lost in the last hour"]])];
+  const notes = [...counted.notes(), ...notesOf([[verdict?.flapping.length ?? 0, "flapping (keeps failing)"],
+    [lost.length, `${instances.length > 0 ? "more " : ""}lost in the last hour`]])];
   const level = VERDICTS.indexOf(verdict?.verdict ?? "HEALTHY");
   return {
     name, instances, notes,
