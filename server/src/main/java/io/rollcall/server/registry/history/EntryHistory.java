@@ -45,7 +45,8 @@ public record EntryHistory(InstanceHistory history) {
         InstanceStatus old = before.encoded().status();
         InstanceStatus now = after.encoded().status();
         if (old == now) {
-            String changes = RegistrationChanges.of(before.encoded(), after.encoded());
+            String changes =
+                    RegistrationChanges.of(before.encoded(), after.encoded()).text();
             add(change, EventType.CHANGED, "was registered again with other data" + changes, null);
         } else {
             add(change, EventType.CHANGED, "changed from " + old + " to " + now, status(after, now));

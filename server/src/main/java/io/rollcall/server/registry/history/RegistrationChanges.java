@@ -1,67 +1,64 @@
 package io.rollcall.server.registry.history;
 
-import io.rollcall.client.model.Instance;
 import io.rollcall.client.wire.EncodedInstance;
 import io.rollcall.client.wire.Excerpt;
-import io.rollcall.server.registry.holds.IdSets;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
-import java.util.Map;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Says what a new registration of an id has changed. */
-final class RegistrationChanges {
-    private static final int MOST_KEYS = 3;
+/**
+ * Says whether a new registration of an id has another address, virtual address or version. It shows no other metadata,
+ * because that can contain the password of a health check.
+ *
+ * @param text such as "; now address 10.0.0.1:81 (was 10.0.0.1:80)"; empty if none of the three has changed
+ * @param address the new address; null if it has not changed
+ */
+record RegistrationChanges(String text, @Nullable InstanceAddress address) {
+    private static final String METADATA = "\"metadata\":";
+    private static final String VERSION = "\"version\":\"";
 
-    /** An encoded instance ends with the digits of its lastDirtyTimestamp and a quote, unless it has an asgName. */
-    private static final int TIMESTAMP_BYTES = 14;
-
-    private RegistrationChanges() {}
-
-    /** Returns a text such as "; now address 10.0.0.1:81 (was 10.0.0.1:80)"; empty if addresses and metadata are equal. */
-    static String of(EncodedInstance before, EncodedInstance now) {
-        // Most restarts change only the timestamp, and need no decoding under the replica's lock.
-        int first = Arrays.mismatch(before.members(), now.members());
-        if (first < 0 || first >= now.members().length - TIMESTAMP_BYTES) {
-            return "";
+    /** Searches the JSON as text, because decoding both instances would add half to the cost of a registration. */
+    static RegistrationChanges of(EncodedInstance before, EncodedInstance now) {
+        String old = new String(before.members(), StandardCharsets.UTF_8);
+        String next = new String(now.members(), StandardCharsets.UTF_8);
+        // The address precedes the metadata.
+        int metadata = next.indexOf(METADATA);
+        StringBuilder text = new StringBuilder();
+        InstanceAddress address = null;
+        if (!next.regionMatches(0, old, 0, metadata)) {
+            InstanceAddress from = InstanceAddress.decode(before);
+            InstanceAddress to = InstanceAddress.decode(now);
+            if (from != null && to != null && !from.describe().equals(to.describe())) {
+                address = to;
+                text.append("; now address " + to.describe() + " (was " + from.describe() + ")");
+            }
         }
-        Instance old;
-        Instance next;
-        try {
-            old = before.instance();
-            next = now.instance();
-        } catch (IllegalArgumentException unreadable) {
-            // Entries from the Raft log are not validated again, and their history must not make a write fail.
-            return "";
+        add(text, "virtual address", before.vips(), now.vips());
+        add(text, "version", version(old), version(next));
+        return new RegistrationChanges(text.toString(), address);
+    }
+
+    /** Returns the value with JSON's escapes. */
+    private static @Nullable String version(String json) {
+        int key = json.indexOf(VERSION);
+        if (key < 0) {
+            return null;
         }
-        List<String> parts = new ArrayList<>();
-        add(
-                parts,
-                "address",
-                InstanceAddress.of(old).describe(),
-                InstanceAddress.of(next).describe());
-        add(parts, "virtual address", shown(before.vips()), shown(now.vips()));
-        IdSets.differing(old.metadata().entrySet(), next.metadata().entrySet()).stream()
-                .map(Map.Entry::getKey)
-                .distinct()
-                .sorted()
-                .limit(MOST_KEYS)
-                .forEach(key -> add(
-                        parts,
-                        Excerpt.of(key),
-                        shown(old.metadata().get(key)),
-                        shown(next.metadata().get(key))));
-        return parts.isEmpty() ? "" : "; now " + String.join(", ", parts);
+        int end = key + VERSION.length();
+        while (end < json.length() && json.charAt(end) != '"') {
+            end += json.charAt(end) == '\\' ? 2 : 1;
+        }
+        return json.substring(key + VERSION.length(), Math.min(end, json.length()));
+    }
+
+    private static void add(StringBuilder text, String name, @Nullable String before, @Nullable String now) {
+        if (!Objects.equals(before, now)) {
+            text.append(text.isEmpty() ? "; now " : ", ")
+                    .append(name + " " + shown(now) + " (was " + shown(before) + ")");
+        }
     }
 
     private static String shown(@Nullable String value) {
         return value == null ? "none" : Excerpt.of(value);
-    }
-
-    private static void add(List<String> parts, String name, String before, String now) {
-        if (!before.equals(now)) {
-            parts.add(name + " " + now + " (was " + before + ")");
-        }
     }
 }

@@ -181,24 +181,24 @@ public final class ReplicaHistory implements InstanceEventListener {
     private void changed(InstanceRecord before, InstanceRecord now, @Nullable ReplicationCounter why) {
         InstanceStatus old = before.requireEncoded().status();
         InstanceStatus status = now.requireEncoded().status();
-        String changes = RegistrationChanges.of(before.requireEncoded(), now.requireEncoded());
+        RegistrationChanges changes = RegistrationChanges.of(before.requireEncoded(), now.requireEncoded());
         if (old != status) {
             String move = hasMoved(before, now) ? ", and " + move(before, now, why) : "";
             add(
                     now,
                     EventType.CHANGED,
-                    "changed from " + old + " to " + status + move + changes,
+                    "changed from " + old + " to " + status + move + changes.text(),
                     new Status(status, address(now)));
         } else if (hasMoved(before, now)) {
-            add(now, EventType.MOVED, move(before, now, why) + changes);
+            add(now, EventType.MOVED, move(before, now, why) + changes.text());
         } else if (before.version().contentHash() != now.version().contentHash()) {
             boolean isNewer =
                     DirtyCheck.of(now.version().dirty(), before.version().dirty()) == DirtyCheck.NEWER_404;
-            String says = isNewer ? "registered again" : "changed its data";
-            if (changes.isEmpty()) {
+            String says = (isNewer ? "registered again" : "changed its data") + changes.text();
+            if (changes.address() == null) {
                 add(now, EventType.CHANGED, says);
             } else {
-                add(now, EventType.CHANGED, says + changes, new EventDetail.At(address(now)));
+                add(now, EventType.CHANGED, says, new EventDetail.At(changes.address()));
             }
         }
     }
