@@ -88,7 +88,7 @@ class ReleaseArchiveIT {
         String page = Files.readString(DOCS.resolveSibling(section[0]));
         int heading = page.toLowerCase(Locale.ROOT).replace(' ', '-').indexOf("\n##-" + section[1] + "\n");
         String[] parts = page.substring(heading).split("```\n", 3);
-        return parts[1].replace("\n", " --credentials-file ops --trusted-file cluster/clients/trusted.pem\n");
+        return parts[1].replace("\n", " --credentials-file ops --trusted-file secured/clients/trusted.pem\n");
     }
 
     @Test
@@ -120,21 +120,21 @@ class ReleaseArchiveIT {
                         .asText())
                 .isEqualTo(version);
 
-        String ops = SecuredSetup.secrets(shell.run(block(SecurityGuideIT.GUIDE, "init-cluster")))
+        String ops = SecuredSetup.secrets(shell.run(block(new Guide("docs/cluster.md"), "generate")))
                 .get(0);
         Files.writeString(folder.resolve("ops"), "ops:" + ops + "\n");
         shell.run(block(METRICS, "prometheus-secret"));
         List<TestProcess> nodes = NAMES.stream()
-                .map(name -> shell.start("cd cluster/" + name + "; exec rollcall --config rollcall.yaml"))
+                .map(name -> shell.start("cd secured/" + name + "; exec rollcall --config rollcall.yaml"))
                 .toList();
-        HttpClient client = SecuredNode.trusting(folder.resolve("cluster/clients"));
+        HttpClient client = SecuredNode.trusting(folder.resolve("secured/clients"));
         for (int i = 0; i < NAMES.size(); i++) {
             Awaitility.await().atMost(PATIENCE).until(node(i, client, "")::isReady);
         }
 
         Files.writeString(
                 folder.resolve("prometheus.yml"), FASTER + block(METRICS, "scrape") + block(METRICS, "scrape-secured"));
-        Files.copy(folder.resolve("cluster/clients/trusted.pem"), folder.resolve("trusted.pem"));
+        Files.copy(folder.resolve("secured/clients/trusted.pem"), folder.resolve("trusted.pem"));
         Files.copy(release.resolve("deploy/prometheus-rules.yml"), folder.resolve("prometheus-rules.yml"));
         try (PrometheusProcess prometheus = PrometheusProcess.start(folder)) {
             Eventually.until(() -> prometheus.query("registry_ready == 1").size() == 3);

@@ -32,7 +32,7 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends the overrides and values of ephemeral instances, by the second table of docs/status.md. What a Nacos update has set
+ * Ends the overrides and values of ephemeral instances, by the rules of docs/internals/status.md. What a Nacos update has set
  * <i>lingers</i>. Guarded by the replica's lock.
  */
 public final class Lifetimes {

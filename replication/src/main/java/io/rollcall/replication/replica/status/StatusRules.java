@@ -31,7 +31,7 @@ public final class StatusRules {
     private StatusRules() {}
 
     /**
-     * The first table of docs/status.md.
+     * The table in docs/internals/status.md#precedence.
      *
      * @param statement with the operator's values, if they are to count
      * @param health the health status of a health check; null if there is none

@@ -1,4 +1,4 @@
-/** The rule of docs/status.md for the status of an instance, which both modes share. It has no state. */
+/** The rule of docs/internals/status.md for the status of an instance, which both modes share. It has no state. */
 @NullMarked
 package io.rollcall.replication.replica.status;
 

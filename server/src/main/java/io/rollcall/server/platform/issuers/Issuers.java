@@ -141,7 +141,7 @@ public final class Issuers implements TokenVerifier {
         Metric keys = page.gauge("registry_issuer_keys", "Signing keys of an issuer that the node has", "issuer");
         Metric checks = page.counter(
                 "registry_token_checks_total",
-                "Checks of JWTs that the node did not remember: valid, invalid or undecided",
+                "Checks of uncached JWTs: valid, invalid or undecided",
                 "result");
         issuers.ifPresent(own -> {
             for (IssuerKeys each : own.all) {

@@ -43,9 +43,9 @@ final class CatalogServer implements Feature.Part {
 
     @Override
     public void metrics(MetricPage page) {
-        page.gauge("registry_consul_blocking_queries", "Requests of the Consul catalog that wait for a change")
+        page.gauge("registry_consul_blocking_queries", "Open blocking queries of the Consul catalog")
                 .add(blocking.waiting());
-        page.counter("registry_consul_renderings_total", "Answers of the Consul catalog that no cache had")
+        page.counter("registry_consul_renderings_total", "Consul catalog responses that were not cached")
                 .add(catalog.renderings());
     }
 

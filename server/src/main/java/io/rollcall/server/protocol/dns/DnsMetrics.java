@@ -69,16 +69,16 @@ final class DnsMetrics {
         page.counter("registry_dns_connections_dropped_total", "TCP connections of DNS clients closed for lack of room")
                 .add(droppedConnections.sum());
         Metric lookups = page.counter(
-                "registry_dns_host_lookups_total", "Look-ups of registered host names: found or failed", "result");
+                "registry_dns_host_lookups_total", "Lookups of registered host names: found or failed", "result");
         lookups.add(foundHosts.sum(), "found");
         lookups.add(failedHosts.sum(), "failed");
-        page.gauge("registry_dns_host_names", "Registered host names that DNS keeps for their addresses")
+        page.gauge("registry_dns_host_names", "Registered host names in the DNS cache")
                 .add(hostNames);
         page.counter("registry_dns_host_names_dropped_total", "Host names that DNS dropped for lack of room")
                 .add(droppedHostNames.sum());
-        page.gauge("registry_dns_waiting_queries", "DNS queries that wait for the look-up of a host name")
+        page.gauge("registry_dns_waiting_queries", "DNS queries that wait for a host name lookup")
                 .add(waiting.sum());
-        page.counter("registry_dns_waits_refused_total", "DNS queries that had no room to wait for a look-up")
+        page.counter("registry_dns_waits_refused_total", "DNS queries rejected because too many were waiting")
                 .add(refusedWaits.sum());
     }
 }

@@ -56,33 +56,32 @@ record ConflictMetrics(ReplicationCounters counters) implements MetricGroup {
         others.removeAll(add(
                 page.counter(
                         "registry_takeovers_total",
-                        "Instances whose home this node became, by what the former home or the client did",
+                        "Instances whose home this node became",
                         "reason"),
                 TAKEOVERS));
         others.removeAll(add(
                 page.counter(
                         "registry_conflicts_total",
-                        "Client timestamps that were older than the known one (stale) or too far ahead (clamped), and"
-                                + " forwarded renewals of which the home had no copy (unknown_404) or a newer one"
-                                + " (newer_409)",
+                        "Client timestamps that were too old (stale) or too far ahead (clamped), and forwarded"
+ + " heartbeats that were unknown (unknown_404) or outdated (newer_409)",
                         "kind"),
                 CONFLICTS));
         others.removeAll(add(
                 page.counter(
                         "registry_digest_rounds_total",
-                        "Comparisons of all instances with another node; writes on their way make one differ as well",
+                        "Checksum comparisons with a peer; writes in flight also cause differences",
                         "result"),
                 DIGEST_ROUNDS));
         others.removeAll(add(
                 page.counter(
                         "registry_digest_repairs_total",
-                        "Records that such a comparison repaired: one that a node lacked, an older one here, a newer one"
-                                + " here, or one that the other node had deleted (dropped)",
+                        "Records that a comparison fixed, because they were missing, older here, newer here, or"
+ + " deleted at the peer (dropped)",
                         "kind"),
                 DIGEST_REPAIRS));
         Metric events = page.counter(
                 "registry_replication_events_total",
-                "Other events of the replication, by their name in the counters of GET /api/v1/cluster",
+                "Other replication events, named as in GET /api/v1/cluster",
                 "event");
         others.forEach(counter -> events.add(counters.of(counter), counter.label()));
     }

@@ -13,14 +13,14 @@ record CrashMetrics(CrashDetector detector) implements MetricGroup {
     public void read(MetricPage page) {
         Metric connects = page.counter(
                 "registry_connects_total",
-                "Connects to the ports of ephemeral instances: accepted, refused, unanswered or local_failure",
+                "Probes of ephemeral instances: accepted, refused, unanswered or local_failure",
                 "result");
         for (PortConnector.Result result : PortConnector.Result.values()) {
             connects.add(detector.connects(result), result.name().toLowerCase(Locale.ROOT));
         }
         Metric instances = page.gauge(
                 "registry_crash_detection_instances",
-                "Instances whose home is this node, counted within the last minute; it detects a crash early only in the state covered",
+                "Instances whose home is this node; crashes are detected early only in the state covered",
                 "state");
         detector.coverage().forEach((state, count) -> instances.add(count, state));
     }

@@ -19,8 +19,8 @@ record HealthCheckMetrics(PersistentEntries entries) implements MetricGroup {
                 page.counter("registry_probe_verdicts_total", "Changes of health that this node published");
         Metric problems = page.counter(
                 "registry_probe_problems_total",
-                "Health checks that health.allow refused (refused), that waited for a free slot (overdue) or that this"
-                        + " node could not run (untried)",
+                "Health checks that health.allow forbade (refused), that were delayed (overdue) or that"
+ + " could not run (untried)",
                 "problem");
         Map<String, Long> counters = entries.counters();
         if (!counters.isEmpty()) {

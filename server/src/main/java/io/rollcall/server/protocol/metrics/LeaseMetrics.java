@@ -17,29 +17,29 @@ record LeaseMetrics(Replica replica) implements MetricGroup {
         ReplicationCounters counters = replica.counters();
         page.counter(
                         "registry_renewals_total",
-                        "Renewals of clients whose instances have their home here (home) or at another node (forwarded),"
-                                + " and those that other nodes forwarded to this one (batch)",
+                        "Heartbeats handled here (home), sent on to their home (forwarded), or received from peers"
+ + " (batch)",
                         "path")
                 .add(counters.of(ReplicationCounter.RENEWED_HOME), "home")
                 .add(counters.of(ReplicationCounter.RENEWED_FORWARDED), "forwarded")
                 .add(counters.of(ReplicationCounter.RENEWED_BATCH), "batch");
         page.counter(
                         "registry_leases_expired_total",
-                        "Instances removed without a cancellation: after their lease, or after their node was gone",
+                        "Instances evicted because their lease expired or their node was gone",
                         "reason")
                 .add(counters.of(ReplicationCounter.EVICTED), "lease")
                 .add(counters.of(ReplicationCounter.ORPHANED), "orphan");
         page.gauge(
                         "registry_instances_remembered",
-                        "Instances of a last list that have neither renewed nor registered since the restart")
+                        "Instances of the saved registry without a heartbeat since the restart")
                 .add(replica.lastList().rememberedCount());
 
         Protection protection = replica.expiry().protection();
-        page.gauge("registry_protection_active", "1 while self-preservation of this node holds evictions back")
+        page.gauge("registry_protection_active", "1 while this node is in self-preservation")
                 .add(protection.active() ? 1 : 0);
         Metric held = page.gauge(
                 "registry_instances_held",
-                "Held instances whose lease has expired, by the node that received their renewals",
+                "Held instances whose lease has expired, by home node",
                 "home");
         // An earlier run of a node can be a silent home with the same name.
         Map<String, Integer> byHome =

@@ -44,7 +44,7 @@ record LimitMetrics(NodeContext node) implements MetricGroup {
     public void read(MetricPage page) {
         Metric hits = page.counter(
                 "registry_limit_hits_total",
-                "Refusals by a setting limits.*, whose name follows that prefix, or by the fixed limit of namespaces",
+                "Rejections by a setting limits.*, or by the fixed limit of namespaces",
                 "limit");
         for (Key<?> limit : KeyTable.CORE.all()) {
             if (limit.name().startsWith(PREFIX)) {
@@ -52,11 +52,11 @@ record LimitMetrics(NodeContext node) implements MetricGroup {
             }
         }
         hits.add(count(ReplicationCounter.REFUSED_NEW_NAMESPACE), "namespaces");
-        page.counter("registry_address_refusals_total", "Registrations that addresses.allow refused")
+        page.counter("registry_address_refusals_total", "Registrations that addresses.allow rejected")
                 .add(node.registry().addresses().refusals());
         Metric late = page.counter(
                 "registry_late_writes_total",
-                "Writes refused because the caller had hung up, the instance had a later registration, or this node may have lacked one",
+                "Writes rejected because the client had disconnected, or a later registration did or might exist",
                 "reason");
         late.add(node.http().abandoned().dropped(), "abandoned");
         late.add(node.registry().lateWrites().outdated(), "outdated");
@@ -67,11 +67,11 @@ record LimitMetrics(NodeContext node) implements MetricGroup {
         AccessControl access = node.access();
         page.gauge(
                         "registry_access_file_error",
-                        "1 while the access file is refused, or has a line with an unknown source")
+                        "1 while the access file is invalid, or names an unknown source")
                 .add(access != null && access.warning().isPresent() ? 1 : 0);
         Metric failures = page.counter(
                 "registry_auth_failures_total",
-                "Requests refused by the access file, or for the cluster secret of a peer",
+                "Requests rejected by the access file, or for a wrong cluster secret",
                 "reason");
         if (access != null) {
             Map<Integer, LongAdder> refusals = access.audit().refusals();

@@ -26,17 +26,17 @@ record NodeMetrics(NodeContext node) implements MetricGroup {
         Commit commit = Commit.OF_THIS_BUILD.orElse(new Commit("", ""));
         page.gauge(
                         "registry_build_info",
-                        "Always 1; the labels tell what runs",
+                        "Always 1; the labels identify the build",
                         "version",
                         "java",
                         "commit",
                         "commit_date")
                 .add(1, Release.VERSION, Runtime.version().toString(), commit.id(), commit.date());
-        page.gauge("registry_ready", "1 if clients may be sent to this node")
+        page.gauge("registry_ready", "1 if this node is ready for clients")
                 .add(node.notReadyBecause().isEmpty() ? 1 : 0);
         page.gauge(
                         "registry_unresolved_hosts",
-                        "Host names of peers, Raft members, Eureka servers and remotes whose look-up fails or hangs")
+                        "Host names of peers, members, Eureka servers and remotes that do not resolve")
                 .add(node.environment().hosts().failures().size());
         readSettings(page);
         readRequests(page, node.http().times());
@@ -48,7 +48,7 @@ record NodeMetrics(NodeContext node) implements MetricGroup {
     private void readSettings(MetricPage page) {
         Metric gauge = page.gauge(
                 "registry_settings_not_in_effect",
-                "Findings about settings and health checks that have no effect",
+                "Settings and health checks that have no effect",
                 "cause");
         List<IneffectiveSetting> found = node.notInEffect(namespace -> true);
         for (IneffectiveSetting.Cause cause : IneffectiveSetting.Cause.values()) {
@@ -59,7 +59,7 @@ record NodeMetrics(NodeContext node) implements MetricGroup {
     private static void readRequests(MetricPage page, RequestTimes times) {
         Metric requests = page.histogram(
                 "registry_requests_seconds",
-                "Time from the head of a request to the end of its answer, by route and status",
+                "Request duration, by route and status",
                 "op",
                 "code",
                 "source");
@@ -74,14 +74,13 @@ record NodeMetrics(NodeContext node) implements MetricGroup {
     private void readCertificates(MetricPage page, TlsReport tls) {
         Metric expiry = page.gauge(
                 "registry_tls_certificate_expiry_seconds",
-                "Seconds until 00:00 UTC of the day on which the certificate for clients (server) or for the Raft port"
-                        + " (raft) expires",
+                "Time until 00:00 UTC of the day on which the server or raft certificate expires",
                 "use");
         tls.certificate().ifPresent(certificate -> expiry.add(secondsUntil(certificate.end()), "server"));
         tls.raftEnd().ifPresent(end -> expiry.add(secondsUntil(end), "raft"));
         page.gauge(
                         "registry_tls_warnings",
-                        "Certificates in use that end soon, lack a name of this node, or whose new files were refused")
+                        "Certificates that expire soon, lack a name of this node, or failed to reload")
                 .add(tls.warnings().size());
     }
 
@@ -93,13 +92,13 @@ record NodeMetrics(NodeContext node) implements MetricGroup {
     }
 
     private static void readHeap(MetricPage page, HeapBudget budget) {
-        page.gauge("registry_heap_budget_bytes", "Heap for all that clients can make the node keep; follows from -Xmx")
+        page.gauge("registry_heap_budget_bytes", "Heap that clients may use, derived from -Xmx")
                 .add(budget.limitBytes());
         Metric used =
                 page.gauge("registry_heap_share_used_bytes", "Estimated heap that a share of the budget uses", "share");
         Metric capacity =
                 page.gauge("registry_heap_share_capacity_bytes", "Size to which that share can grow now", "share");
-        Metric refusals = page.counter("registry_heap_refusals_total", "Refusals because that share was full", "share");
+        Metric refusals = page.counter("registry_heap_refusals_total", "Rejections because that share was full", "share");
         for (Share share : Share.values()) {
             used.add(budget.used(share), share.label());
             capacity.add(budget.capacity(share), share.label());

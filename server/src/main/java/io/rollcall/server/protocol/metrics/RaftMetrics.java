@@ -13,21 +13,21 @@ record RaftMetrics(PersistentEntries entries) implements MetricGroup {
     public void read(MetricPage page) {
         Metric state = page.gauge("registry_raft_state", "1 for the current state of this member", "state");
         Metric term = page.gauge("registry_raft_term", "Current term");
-        Metric leader = page.gauge("registry_raft_leader", "1 if this member leads");
+        Metric leader = page.gauge("registry_raft_leader", "1 if this member is the leader");
         Metric led = page.gauge("registry_raft_has_leader", "1 if this member knows a leader");
-        Metric applied = page.gauge("registry_raft_applied_index", "Last entry of the log that was applied here");
+        Metric applied = page.gauge("registry_raft_applied_index", "Index of the last applied log entry");
         Metric behind =
-                page.gauge("registry_raft_commit_behind", "Committed entries of the log that were not applied here");
-        Metric stale = page.gauge("registry_raft_stale", "1 while this node may show old persistent entries");
+                page.gauge("registry_raft_commit_behind", "Committed log entries that are not applied yet");
+        Metric stale = page.gauge("registry_raft_stale", "1 while persistent entries may be stale");
         Metric differs = page.gauge(
                 "registry_raft_entries_differ", "1 if the persistent entries differ from those of another member");
         Metric used = page.gauge("registry_raft_disk_bytes", "Size of the log and its snapshots");
         Metric free = page.gauge("registry_raft_disk_free_bytes", "Free space on the disk of the log");
-        Metric least = page.gauge("registry_raft_disk_least_bytes", "Free space below which writes are refused");
+        Metric least = page.gauge("registry_raft_disk_least_bytes", "Free space below which writes are rejected");
         Metric commands = page.counter("registry_raft_commands_total", "Writes that this member proposed");
         Metric unanswered =
                 page.counter("registry_raft_unanswered_total", "Writes that a majority did not confirm in time");
-        Metric changes = page.counter("registry_raft_leader_changes_total", "Changes of the leader seen here");
+        Metric changes = page.counter("registry_raft_leader_changes_total", "Leader changes seen here");
         PersistentStore store = entries.store();
         if (store == null) {
             return;

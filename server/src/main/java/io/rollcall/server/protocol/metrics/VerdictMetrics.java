@@ -32,18 +32,18 @@ record VerdictMetrics(Verdicts verdicts, RegistryReader reader) implements Metri
     public void read(MetricPage page) {
         Metric up = page.gauge(
                 "registry_application_up_instances",
-                "Instances that are UP and not held, for " + MOST_APPLICATIONS
+                "Healthy instances, for up to " + MOST_APPLICATIONS
                         + " applications, those in trouble first",
                 NAMESPACE,
                 APPLICATION);
         Metric held = page.gauge(
                 "registry_application_held_instances",
-                "Instances that are UP and held, for the applications that have some",
+                "Held instances that are UP, if there are any",
                 NAMESPACE,
                 APPLICATION);
         Metric skipped = page.gauge(
                 "registry_application_skipped_instances",
-                "Instances that are held and get no calls, for the applications that have some",
+                "Held instances that receive no traffic, if there are any",
                 NAMESPACE,
                 APPLICATION);
         Metric trouble = page.gauge(
@@ -54,7 +54,7 @@ record VerdictMetrics(Verdicts verdicts, RegistryReader reader) implements Metri
                 "verdict");
         Metric failover = page.gauge(
                 "registry_application_failover",
-                "1 for each application that has failed over, to the kind remote or namespace",
+                "1 for each application that has failed over to a remote or namespace",
                 NAMESPACE,
                 APPLICATION,
                 "origin",
@@ -100,7 +100,7 @@ record VerdictMetrics(Verdicts verdicts, RegistryReader reader) implements Metri
                 .add(omitted.sum());
         page.counter(
                         "registry_applications_forgotten_total",
-                        "Stopped or troubled applications whose past was dropped for lack of memory")
+                        "Applications whose outage history was dropped for lack of memory")
                 .add(verdicts.forgotten());
         addFailovers(page);
     }
@@ -108,7 +108,7 @@ record VerdictMetrics(Verdicts verdicts, RegistryReader reader) implements Metri
     private void addFailovers(MetricPage page) {
         Metric metric = page.gauge(
                 "registry_failover_applications",
-                "Applications that a fallback serves, although the namespace has or had instances of them",
+                "Applications that have failed over",
                 "namespace",
                 "origin");
         verdicts.failovers().stream()

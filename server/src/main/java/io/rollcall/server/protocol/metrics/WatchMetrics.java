@@ -19,7 +19,7 @@ record WatchMetrics(WatchHub watches, OwnStanding standing) implements MetricGro
             standings.add(each == announced ? 1 : 0, each.name().toLowerCase(Locale.ROOT));
         }
         int polls = watches.polls();
-        page.gauge("registry_watchers", "Clients that watch, by stream (sse) or long poll (poll)", "kind")
+        page.gauge("registry_watchers", "Watchers, by stream (sse) or long poll (poll)", "kind")
                 .add(Math.max(0, watches.watchers() - polls), "sse")
                 .add(polls, "poll");
         page.gauge("registry_watchers_lagging", "Watchers that do not read what was sent to them", "kind")
@@ -29,8 +29,7 @@ record WatchMetrics(WatchHub watches, OwnStanding standing) implements MetricGro
                 .add(watches.deliveries());
         page.histogram(
                         "registry_propagation_seconds",
-                        "Time from a change here until a peer acknowledged it (peer_acked) or a watcher of this node was sent it"
-                                + " (watcher_sent)",
+                        "Time until a local change reached a peer (peer_acked) or a local watcher (watcher_sent)",
                         "stage")
                 .add(watches.deliveries(), "watcher_sent");
     }

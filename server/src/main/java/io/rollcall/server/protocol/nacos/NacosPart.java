@@ -192,7 +192,7 @@ public final class NacosPart implements Feature.Part {
         requests.counts()
                 .forEach((result, count) ->
                         answered.add(count.sum(), result.type(), Integer.toString(result.errorCode())));
-        page.counter("registry_nacos_pushes_total", "Pushes to Nacos clients, with repetitions")
+        page.counter("registry_nacos_pushes_total", "Pushes to Nacos clients, including retries")
                 .add(hub.pushes());
         page.counter(
                         "registry_nacos_lagging_subscribers_total",
@@ -200,7 +200,7 @@ public final class NacosPart implements Feature.Part {
                 .add(hub.laggards());
         page.counter(
                         "registry_nacos_fault_disconnects_total",
-                        "Nacos connections that ended with many others, and cancelled nothing")
+                        "Nacos connections that closed with many others, and deregistered nothing")
                 .add(leases.faults());
     }
 

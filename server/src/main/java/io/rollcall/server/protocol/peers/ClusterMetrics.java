@@ -36,12 +36,12 @@ public record ClusterMetrics(ClusterView view) implements MetricGroup {
                 "direction");
         Metric bytes = page.counter(
                 "registry_replication_bytes_total",
-                "Bytes of the bodies of these requests (sent) and of their answers (received)",
+                "Body bytes of requests to a peer (sent) and of their responses (received)",
                 "peer",
                 "kind",
                 "direction");
         Metric failures = page.counter(
-                "registry_replication_failures_total", "Requests to a peer without an answer", "peer", "kind");
+                "registry_replication_failures_total", "Requests to a peer without a response", "peer", "kind");
         for (ClusterView.Peer peer : peers) {
             String address = peer.address().address();
             up.add(peer.link() == Link.UP ? 1 : 0, address);

@@ -275,7 +275,7 @@ final class Truth {
         }
     }
 
-    /** Whether at least half of the group certainly counts as renewing, by the exact rules of docs/dead-hosts.md. */
+    /** Whether at least half of the group certainly counts as renewing, by docs/internals/crashes.md. */
     boolean halfRenews() {
         int surplus = 0;
         for (Facts facts : byAddress.values()) {

@@ -15,7 +15,7 @@ public record EurekaMetrics(EurekaReport report) implements MetricGroup {
         Metric batches = page.counter("registry_eureka_batches_total", "Batches sent to a Eureka server", "peer");
         Metric refused = page.counter(
                 "registry_eureka_items_refused_total",
-                "Items of these batches that a Eureka server refused; 404 and 409 to a heartbeat are repaired",
+                "Batch items that a Eureka server rejected; 404 and 409 for a heartbeat are fixed automatically",
                 "peer",
                 "action",
                 "status");

@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When a home may connect to one instance, and what it must find out after a crash, by docs/dead-hosts.md. It never asks a
+ * When a home may connect to one instance, and what it must find out after a crash, by docs/internals/crashes.md. It never asks a
  * node. All times are seconds.
  */
 public final class ConnectModel {

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * Whether the nodes list one address, and when an operator's settings for it end: the second table of docs/status.md. It
+ * Whether the nodes list one address, and when an operator's settings for it end, by docs/internals/status.md. It
  * never asks a node. All times are seconds.
  */
 final class InstanceModel implements InstanceWriter.Listener {

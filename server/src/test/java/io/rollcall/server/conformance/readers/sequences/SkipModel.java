@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which held instances get no calls, by docs/dead-hosts.md. The docs give times only roughly, so the model tracks both when
+ * Which held instances get no calls, by docs/internals/crashes.md. The docs give times only roughly, so the model tracks both when
  * a node may skip an instance, and when it must. All times are seconds.
  */
 final class SkipModel {

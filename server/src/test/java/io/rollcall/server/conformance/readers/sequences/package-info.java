@@ -1,4 +1,4 @@
-/** Compares all readers with a model of docs/status.md, after each step of a sequence. */
+/** Compares all readers with a model of docs/internals/status.md, after each step of a sequence. */
 @NullMarked
 package io.rollcall.server.conformance.readers.sequences;
 
