@@ -73,7 +73,9 @@ record Facts(
         static final Past NONE = new Past(0, List.of(), Loss.NONE, false, false, false);
     }
 
-    /** Returns the verdict by the table of docs/internals/outages.md; empty if the application is gone and not missed. */
+    /**
+     * Returns the verdict by the table of docs/internals/outages.md; empty if the application is gone and not missed.
+     */
     Optional<VerdictKind> verdict() {
         if (census.living() > 0) {
             // A job that ends without a cancel returns at each run.

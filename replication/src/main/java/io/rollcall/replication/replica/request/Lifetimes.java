@@ -32,8 +32,8 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends the overrides and values of ephemeral instances, by the rules of docs/internals/status.md. What a Nacos update has set
- * <i>lingers</i>. Guarded by the replica's lock.
+ * Ends the overrides and values of ephemeral instances, by the rules of docs/internals/status.md. What a Nacos update
+ * has set <i>lingers</i>. Guarded by the replica's lock.
  */
 public final class Lifetimes {
     private static final long LINGER_NANOS = Duration.ofMinutes(1).toNanos();

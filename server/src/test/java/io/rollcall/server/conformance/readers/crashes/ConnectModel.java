@@ -8,8 +8,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When a home may connect to one instance, and what it must find out after a crash, by docs/internals/crashes.md. It never asks a
- * node. All times are seconds.
+ * When a home may connect to one instance, and what it must find out after a crash, by docs/internals/crashes.md. It
+ * never asks a node. All times are seconds.
  */
 public final class ConnectModel {
     /** The wait for a skip after failed connects. */

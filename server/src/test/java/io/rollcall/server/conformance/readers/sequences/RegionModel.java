@@ -6,7 +6,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The ranking of docs/internals/remotes.md, for one service in one of two regions. It shares no code with the product. */
+/**
+ * The ranking of docs/internals/remotes.md, for one service in one of two regions. It shares no code with the product.
+ */
 final class RegionModel {
     enum State {
         LIVING,

@@ -11,8 +11,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which held instances get no calls, by docs/internals/crashes.md. The docs give times only roughly, so the model tracks both when
- * a node may skip an instance, and when it must. All times are seconds.
+ * Which held instances get no calls, by docs/internals/crashes.md. The docs give times only roughly, so the model
+ * tracks both when a node may skip an instance, and when it must. All times are seconds.
  */
 final class SkipModel {
     /** The time in which all nodes learn of a hold or of its end. A node may miss a shorter break of the wait. */

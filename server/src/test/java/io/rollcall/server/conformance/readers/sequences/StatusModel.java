@@ -10,7 +10,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What callers see of one instance, by docs/internals/status.md. {@link InstanceModel} decides when the operator's settings end. */
+/**
+ * What callers see of one instance, by docs/internals/status.md. {@link InstanceModel} decides when the operator's
+ * settings end.
+ */
 final class StatusModel {
     private static final String UP = "UP";
     private static final String DOWN = "DOWN";
