@@ -95,10 +95,12 @@ record Remotes(NodeContext node, List<Mirror> mirrors) implements Feature.Part {
         Metric age = page.gauge("registry_remote_age_seconds", "Time since a remote was last read", "remote");
         Metric instances = page.gauge("registry_remote_instances", "Cached instances of a remote", "remote");
         Metric used = page.gauge("registry_remote_heap_used_bytes", "Heap used by the cache of a remote", "remote");
-        Metric capacity = page.gauge(
-                "registry_remote_heap_capacity_bytes", "Heap available to the cache of a remote", "remote");
+        Metric capacity =
+                page.gauge("registry_remote_heap_capacity_bytes", "Heap available to the cache of a remote", "remote");
         Metric keep = page.gauge(
-                "registry_remote_joined_keep_seconds", "Age at which the cache of a joined remote is dropped", "remote");
+                "registry_remote_joined_keep_seconds",
+                "Age at which the cache of a joined remote is dropped",
+                "remote");
         for (Remote remote : node.config().get(RemotesFeature.REMOTES)) {
             if (node.config().get(Keys.FALLBACK).isJoined(remote.name())) {
                 keep.add(

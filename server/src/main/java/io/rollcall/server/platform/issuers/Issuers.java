@@ -140,9 +140,7 @@ public final class Issuers implements TokenVerifier {
         Metric up = page.gauge("registry_issuer_up", "0 if the last fetch of an issuer's keys failed", "issuer");
         Metric keys = page.gauge("registry_issuer_keys", "Signing keys of an issuer that the node has", "issuer");
         Metric checks = page.counter(
-                "registry_token_checks_total",
-                "Checks of uncached JWTs: valid, invalid or undecided",
-                "result");
+                "registry_token_checks_total", "Checks of uncached JWTs: valid, invalid or undecided", "result");
         issuers.ifPresent(own -> {
             for (IssuerKeys each : own.all) {
                 up.add(each.failure().isEmpty() ? 1 : 0, each.issuer().name());

@@ -54,16 +54,13 @@ record ConflictMetrics(ReplicationCounters counters) implements MetricGroup {
     public void read(MetricPage page) {
         Set<ReplicationCounter> others = EnumSet.complementOf(EnumSet.copyOf(ELSEWHERE));
         others.removeAll(add(
-                page.counter(
-                        "registry_takeovers_total",
-                        "Instances whose home this node became",
-                        "reason"),
+                page.counter("registry_takeovers_total", "Instances whose home this node became", "reason"),
                 TAKEOVERS));
         others.removeAll(add(
                 page.counter(
                         "registry_conflicts_total",
                         "Client timestamps that were too old (stale) or too far ahead (clamped), and forwarded"
- + " heartbeats that were unknown (unknown_404) or outdated (newer_409)",
+                                + " heartbeats that were unknown (unknown_404) or outdated (newer_409)",
                         "kind"),
                 CONFLICTS));
         others.removeAll(add(
@@ -76,7 +73,7 @@ record ConflictMetrics(ReplicationCounters counters) implements MetricGroup {
                 page.counter(
                         "registry_digest_repairs_total",
                         "Records that a comparison fixed, because they were missing, older here, newer here, or"
- + " deleted at the peer (dropped)",
+                                + " deleted at the peer (dropped)",
                         "kind"),
                 DIGEST_REPAIRS));
         Metric events = page.counter(

@@ -20,7 +20,7 @@ record HealthCheckMetrics(PersistentEntries entries) implements MetricGroup {
         Metric problems = page.counter(
                 "registry_probe_problems_total",
                 "Health checks that health.allow forbade (refused), that were delayed (overdue) or that"
- + " could not run (untried)",
+                        + " could not run (untried)",
                 "problem");
         Map<String, Long> counters = entries.counters();
         if (!counters.isEmpty()) {

@@ -24,7 +24,11 @@ record InstanceMetrics(PersistentEntries entries, RegistryReader reader) impleme
     public void read(MetricPage page) {
         Map<Namespace, StatusCounts> namespaces = reader.own().namespaces();
         StatusCounts persistent = entries.statuses();
-        Metric instances = page.gauge("registry_instances", "Instances that clients see; those of remotes count as ephemeral", "mode", "status");
+        Metric instances = page.gauge(
+                "registry_instances",
+                "Instances that clients see; those of remotes count as ephemeral",
+                "mode",
+                "status");
         for (InstanceStatus status : InstanceStatus.values()) {
             int all = namespaces.values().stream()
                     .mapToInt(counts -> counts.of(status))
@@ -43,8 +47,8 @@ record InstanceMetrics(PersistentEntries entries, RegistryReader reader) impleme
                 .add(reader.list(Namespace.PUBLIC).revision());
         page.counter("registry_renderings_total", "Eureka responses that were not cached")
                 .add(reader.eureka().renderings());
-        Metric renderTimes = page.histogram(
-                "registry_render_seconds", "Time to render and compress a Eureka response", "format");
+        Metric renderTimes =
+                page.histogram("registry_render_seconds", "Time to render and compress a Eureka response", "format");
         reader.eureka()
                 .renderTimes()
                 .forEach((format, times) -> renderTimes.add(times, format.name().toLowerCase(Locale.ROOT)));

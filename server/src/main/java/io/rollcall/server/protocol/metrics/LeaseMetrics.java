@@ -18,7 +18,7 @@ record LeaseMetrics(Replica replica) implements MetricGroup {
         page.counter(
                         "registry_renewals_total",
                         "Heartbeats handled here (home), sent on to their home (forwarded), or received from peers"
- + " (batch)",
+                                + " (batch)",
                         "path")
                 .add(counters.of(ReplicationCounter.RENEWED_HOME), "home")
                 .add(counters.of(ReplicationCounter.RENEWED_FORWARDED), "forwarded")
@@ -37,10 +37,8 @@ record LeaseMetrics(Replica replica) implements MetricGroup {
         Protection protection = replica.expiry().protection();
         page.gauge("registry_protection_active", "1 while this node is in self-preservation")
                 .add(protection.active() ? 1 : 0);
-        Metric held = page.gauge(
-                "registry_instances_held",
-                "Held instances whose lease has expired, by home node",
-                "home");
+        Metric held =
+                page.gauge("registry_instances_held", "Held instances whose lease has expired, by home node", "home");
         // An earlier run of a node can be a silent home with the same name.
         Map<String, Integer> byHome =
                 new TreeMap<>(Map.of(replica.self().name(), protection.held().size()));

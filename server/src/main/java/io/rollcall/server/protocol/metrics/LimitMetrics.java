@@ -65,9 +65,7 @@ record LimitMetrics(NodeContext node) implements MetricGroup {
                 .add(node.http().connections().counters().getOrDefault("tlsHandshakesFailed", 0L));
         Issuers.metrics(node.issuers(), page);
         AccessControl access = node.access();
-        page.gauge(
-                        "registry_access_file_error",
-                        "1 while the access file is invalid, or names an unknown source")
+        page.gauge("registry_access_file_error", "1 while the access file is invalid, or names an unknown source")
                 .add(access != null && access.warning().isPresent() ? 1 : 0);
         Metric failures = page.counter(
                 "registry_auth_failures_total",

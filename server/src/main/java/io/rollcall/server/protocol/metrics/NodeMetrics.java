@@ -47,9 +47,7 @@ record NodeMetrics(NodeContext node) implements MetricGroup {
 
     private void readSettings(MetricPage page) {
         Metric gauge = page.gauge(
-                "registry_settings_not_in_effect",
-                "Settings and health checks that have no effect",
-                "cause");
+                "registry_settings_not_in_effect", "Settings and health checks that have no effect", "cause");
         List<IneffectiveSetting> found = node.notInEffect(namespace -> true);
         for (IneffectiveSetting.Cause cause : IneffectiveSetting.Cause.values()) {
             gauge.add(found.stream().filter(each -> each.cause() == cause).count(), cause.label());
@@ -58,11 +56,7 @@ record NodeMetrics(NodeContext node) implements MetricGroup {
 
     private static void readRequests(MetricPage page, RequestTimes times) {
         Metric requests = page.histogram(
-                "registry_requests_seconds",
-                "Request duration, by route and status",
-                "op",
-                "code",
-                "source");
+                "registry_requests_seconds", "Request duration, by route and status", "op", "code", "source");
         times.byRoute().forEach((label, route) -> {
             for (RouteTimes.Series series : route.series()) {
                 String source = series.isFromPeer() ? "peer" : "client";
@@ -98,7 +92,8 @@ record NodeMetrics(NodeContext node) implements MetricGroup {
                 page.gauge("registry_heap_share_used_bytes", "Estimated heap that a share of the budget uses", "share");
         Metric capacity =
                 page.gauge("registry_heap_share_capacity_bytes", "Size to which that share can grow now", "share");
-        Metric refusals = page.counter("registry_heap_refusals_total", "Rejections because that share was full", "share");
+        Metric refusals =
+                page.counter("registry_heap_refusals_total", "Rejections because that share was full", "share");
         for (Share share : Share.values()) {
             used.add(budget.used(share), share.label());
             capacity.add(budget.capacity(share), share.label());

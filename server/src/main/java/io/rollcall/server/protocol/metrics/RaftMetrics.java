@@ -16,8 +16,7 @@ record RaftMetrics(PersistentEntries entries) implements MetricGroup {
         Metric leader = page.gauge("registry_raft_leader", "1 if this member is the leader");
         Metric led = page.gauge("registry_raft_has_leader", "1 if this member knows a leader");
         Metric applied = page.gauge("registry_raft_applied_index", "Index of the last applied log entry");
-        Metric behind =
-                page.gauge("registry_raft_commit_behind", "Committed log entries that are not applied yet");
+        Metric behind = page.gauge("registry_raft_commit_behind", "Committed log entries that are not applied yet");
         Metric stale = page.gauge("registry_raft_stale", "1 while persistent entries may be stale");
         Metric differs = page.gauge(
                 "registry_raft_entries_differ", "1 if the persistent entries differ from those of another member");

@@ -32,8 +32,7 @@ record VerdictMetrics(Verdicts verdicts, RegistryReader reader) implements Metri
     public void read(MetricPage page) {
         Metric up = page.gauge(
                 "registry_application_up_instances",
-                "Healthy instances, for up to " + MOST_APPLICATIONS
-                        + " applications, those in trouble first",
+                "Healthy instances, for up to " + MOST_APPLICATIONS + " applications, those in trouble first",
                 NAMESPACE,
                 APPLICATION);
         Metric held = page.gauge(
@@ -107,10 +106,7 @@ record VerdictMetrics(Verdicts verdicts, RegistryReader reader) implements Metri
 
     private void addFailovers(MetricPage page) {
         Metric metric = page.gauge(
-                "registry_failover_applications",
-                "Applications that have failed over",
-                "namespace",
-                "origin");
+                "registry_failover_applications", "Applications that have failed over", "namespace", "origin");
         verdicts.failovers().stream()
                 .collect(Collectors.groupingBy(
                         each -> List.of(each.namespace(), each.origin()), LinkedHashMap::new, Collectors.counting()))
