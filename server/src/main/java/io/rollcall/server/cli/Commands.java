@@ -69,17 +69,17 @@ public final class Commands {
             Nodes:
               serve                      runs a node; the same as rollcall alone
               demo                       runs a node with sample services, or a cluster
-              init                       writes certificates and passwords for nodes
-              access, login              change who may use a node, sign in as a person
-              config, doctor             print the settings, find what does not work
-              cluster, status            shows nodes, links and what is wrong
-              raft, snapshot             manage who stores persistent entries, and backups
+              init                       generates certificates, accounts and settings
+              access, login              manage accounts, sign in with OIDC
+              config, doctor             print the settings, diagnose problems
+              cluster, status            shows nodes, links and problems
+              raft, snapshot             manage the Raft group, back up persistent entries
             Instances:
               ls, list, namespaces       list applications, instances and namespaces
               get, watch                 show an instance, follow changes
               why, callers, retire       explain an outage, list callers, end an outage
               register                   registers a program, or a persistent entry
-              maintenance                takes instances out for a deployment, and back
+              maintenance                takes instances out of service, and back
               drain, undrain             do the same without checks and delay
               override, set              set a status, or a weight and metadata
               cancel, deregister, evict  remove an instance, or all held instances

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "completion",
         description = {
-            "Prints a script with which a shell completes commands and options. Write it again after an upgrade.",
+            "Prints a shell completion script. Generate it again after an upgrade.",
             "bash: rollcall completion bash > ~/.rollcall.bash",
             "      echo 'source ~/.rollcall.bash' >> ~/.bashrc",
             "zsh:  rollcall completion zsh > ~/.rollcall.zsh",

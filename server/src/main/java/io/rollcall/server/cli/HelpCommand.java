@@ -32,7 +32,7 @@ final class HelpCommand implements Subcommand {
     @Parameters(
             arity = "0..*",
             paramLabel = "COMMAND",
-            description = "A command, or settings. Words after settings select those that have one in their name.")
+            description = "A command, or the word settings. Further words filter the settings by name.")
     private List<String> words = new ArrayList<>();
 
     /** Has the names of settings that were typed as options. */

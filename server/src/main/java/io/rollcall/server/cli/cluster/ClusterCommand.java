@@ -27,8 +27,7 @@ import picocli.CommandLine.Command;
         name = "cluster",
         aliases = "status",
         description =
-                "Shows the cluster as one node sees it, and what is wrong. Each node has a view of its own: ask others"
-                        + " with --at.")
+                "Shows the nodes, links and problems as one node sees them. Use --at for another node's view.")
 public final class ClusterCommand extends NodeCommand {
     @Override
     public int run(Console console) {

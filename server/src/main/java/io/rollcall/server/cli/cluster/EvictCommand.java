@@ -20,7 +20,11 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-@Command(name = "evict", description = "Removes the held instances at all nodes. One that still runs registers again.")
+@Command(name = "evict", description = {"Removes the held instances at all nodes.",
+"An instance that still runs registers again, which ends its drain. The instances of a silent or dead"
++ " node are hidden until it returns, which needs --all-namespaces if other namespaces are affected.",
+"If instances stay held, name their node with --at, repeat the command after one lease, or deregister"
++ " them. A node reports at most about 20,000 held instances to its peers."})
 public final class EvictCommand extends NodeCommand {
     private static final int SOME_REMAIN = 3;
 
@@ -39,7 +43,8 @@ public final class EvictCommand extends NodeCommand {
     @Option(names = "--dry-run", description = "Shows the held instances, and removes none.")
     private boolean isDryRun;
 
-    @Option(names = "--take-last", description = "Confirms that an application may lose its last instances.")
+    @Option(names = "--take-last", description = "Confirms that an application or a virtual address may lose its last instances. Without it, the "
++ "command asks at a terminal, and fails in a script.")
     private boolean takesLast;
 
     @Spec
@@ -47,8 +52,8 @@ public final class EvictCommand extends NodeCommand {
         spec.usageMessage()
                 .exitCodeList(UsageMessageSpec.keyValuesMap(
                         "0:done, or no instance is held",
-                        "1:refused, or not confirmed",
-                        "2:no node can be asked, or an argument is wrong",
+                        "1:rejected, or not confirmed",
+                        "2:no node is available, or an argument is wrong",
                         SOME_REMAIN + ":some instances are still held"));
     }
 

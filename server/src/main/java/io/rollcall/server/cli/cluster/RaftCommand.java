@@ -45,7 +45,8 @@ public final class RaftCommand {
     @Command(
             name = "status",
             description =
-                    "Shows the members with role, reachability and lag: as a table at a terminal, elsewhere as JSON.")
+                    "Shows each member's role, reachability and lag. The lag counts the committed log entries that it has"
++ " not applied. In a pipe, the output is JSON.")
     static final class Status extends NodeCommand {
         @Override
         public int run(Console console) {
@@ -62,7 +63,7 @@ public final class RaftCommand {
 
     @Command(
             name = "add",
-            description = "Adds a member that runs already and holds nothing; ends once it has caught up.")
+            description = "Adds a running node without entries to the group, and waits until it has caught up.")
     static final class Add extends Request {
         @Parameters(index = "0", paramLabel = "MEMBER", description = "name@host:port, as in its raft.members.")
         private String member = "";
@@ -83,7 +84,7 @@ public final class RaftCommand {
         }
     }
 
-    @Command(name = "remove", description = "Takes a member out.")
+    @Command(name = "remove", description = "Removes a member from the group.")
     static final class Remove extends Request {
         @Parameters(index = "0", paramLabel = "NAME", description = "Name of the member.")
         private String name = "";
@@ -105,7 +106,7 @@ public final class RaftCommand {
         }
     }
 
-    @Command(name = "snapshot", description = "Has the node take a snapshot, and drop the log behind it.")
+    @Command(name = "snapshot", description = "Takes a snapshot at the node, and shortens its log.")
     static final class TakeSnapshot extends Request {
         @Override
         JsonNode send(NodeClient node, Console console) {

@@ -33,8 +33,8 @@ import picocli.CommandLine.Parameters;
         name = "recover",
         exitCodeList = {"0:done", "1:not confirmed, so nothing was changed", "2:the data cannot be recovered"},
         description =
-                "The last resort if a majority of the members is lost for good: makes a new group from the data of a"
-                        + " stopped node. Writes that only the lost members had are gone.")
+                "Creates a new group from the data of a stopped node. Use it only if a majority of the members is "
++ "permanently lost. Writes that only those members had are lost too.")
 final class RecoverCommand implements Subcommand {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
@@ -42,8 +42,8 @@ final class RecoverCommand implements Subcommand {
     @Parameters(
             arity = "1..*",
             paramLabel = "DIR",
-            description = "The directory with the name of the node, below its data-dir. Copies of the directories of"
-                    + " other members may follow: the newest entries of all are kept.")
+            description = "The directory in data-dir that has the node's name. Copies from other members may follow, and the "
++ "newest entries are kept.")
     private List<Path> directories = new ArrayList<>();
 
     @Option(
@@ -56,8 +56,8 @@ final class RecoverCommand implements Subcommand {
             names = "--members",
             paramLabel = "LIST",
             description =
-                    "Nodes that the new group adds by itself, once they run without old data: name@host:port, with"
-                            + " commas between. Default: none, and rollcall raft add adds them.")
+                    "Comma-separated nodes, as name@host:port, that the new group adds once they run without old data. "
++ "Default: none, so use rollcall raft add.")
     private String typedMembers = "";
 
     @Option(names = "--yes", description = "Does not ask for a confirmation.")

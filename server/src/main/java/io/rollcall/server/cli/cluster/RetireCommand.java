@@ -15,7 +15,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "retire",
         description =
-                "Ends the outage and the alerts of an application that need not run any more. Removes no instance.")
+                "Ends the outage and the alerts of an application that is no longer needed. Removes no instance.")
 public final class RetireCommand extends NodeCommand {
     private static final int UNCONFIRMED = 3;
 
@@ -27,8 +27,8 @@ public final class RetireCommand extends NodeCommand {
         spec.usageMessage()
                 .exitCodeList(UsageMessageSpec.keyValuesMap(
                         "0:done",
-                        "1:refused, or not found",
-                        "2:no node can be asked, or an argument is wrong",
+                        "1:rejected, or not found",
+                        "2:no node is available, or an argument is wrong",
                         UNCONFIRMED + ":done, but some nodes have not confirmed it"));
     }
 

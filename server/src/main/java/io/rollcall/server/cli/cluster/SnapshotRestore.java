@@ -39,7 +39,7 @@ import picocli.CommandLine.Spec;
  */
 @Command(
         name = "restore",
-        description = "Brings the entries in a file back. Entries that the file does not have stay as they are.")
+        description = "Restores the entries in a file. Other entries do not change.")
 final class SnapshotRestore extends NodeCommand {
     private static final int MAX_NAMES = 20;
     private static final double MIB = 1 << 20;
@@ -47,12 +47,12 @@ final class SnapshotRestore extends NodeCommand {
     @Parameters(index = "0", paramLabel = "FILE", description = "A file of compressed JSON lines.")
     private Path file = Path.of("");
 
-    @Option(names = "--dry-run", description = "Says what would change, and changes nothing.")
+    @Option(names = "--dry-run", description = "Shows what would change, and changes nothing.")
     private boolean dryRun;
 
     @Option(
             names = "--missing-only",
-            description = "Adds the entries that are missing, and leaves those that have changed.")
+            description = "Adds the missing entries, and does not overwrite changed ones.")
     private boolean missingOnly;
 
     @Spec

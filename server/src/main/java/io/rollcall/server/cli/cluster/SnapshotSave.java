@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Saves all persistent entries of a cluster to a file that only its owner can read. */
-@Command(name = "save", description = "Saves the persistent entries of all namespaces as they are at one moment.")
+@Command(name = "save", description = "Saves a consistent snapshot of the persistent entries of all namespaces.")
 final class SnapshotSave extends NodeCommand {
     private static final Set<String> STANDARD_OUTPUT = Set.of("-", "/dev/stdout");
 
@@ -33,7 +33,7 @@ final class SnapshotSave extends NodeCommand {
 
     @Option(
             names = "--stale",
-            description = "Saves what this node has, even if it may lack changes because there is no leader.")
+            description = "Saves this node's entries even without a leader, when they may be stale.")
     private boolean stale;
 
     @Spec

@@ -4,7 +4,7 @@ import picocli.CommandLine.Option;
 
 /** The option {@code --json}. */
 public final class JsonOption {
-    @Option(names = "--json", description = "Prints JSON and nothing else.")
+    @Option(names = "--json", description = "Prints only JSON on standard output.")
     private boolean wanted;
 
     public boolean isWanted() {

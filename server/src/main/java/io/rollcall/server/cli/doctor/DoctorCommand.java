@@ -40,10 +40,11 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "doctor",
-        exitCodeList = {"0:no problem", "1:problems", "2:could not look, or an argument is wrong"},
+        exitCodeList = {"0:no problem", "1:a problem was found; notes do not count", "2:the checks could not run, or an argument is wrong"},
         description =
-                "Finds what keeps a node or a cluster from working, and the line to change. Takes the settings of the"
-                        + " node, as rollcall serve does. Changes nothing.")
+                {"Diagnoses a node or a cluster, and prints the setting to change.",
+"With the options of rollcall serve, it checks files, ports, certificates, memory and peers. With "
++ "--at, it compares the clocks, settings, accounts and instances of running nodes. It changes nothing."})
 public final class DoctorCommand extends SettingsCommand {
     private static final int PROBLEMS = 1;
 
@@ -53,7 +54,7 @@ public final class DoctorCommand extends SettingsCommand {
     @Option(
             names = "--at",
             paramLabel = "URL",
-            description = "Running nodes to ask and compare, with commas between. Default: ROLLCALL_AT, or none.")
+            description = "Comma-separated nodes to check and compare. Default: ROLLCALL_AT, or none.")
     private @Nullable String urls;
 
     @Mixin

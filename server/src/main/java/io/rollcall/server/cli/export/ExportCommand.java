@@ -36,8 +36,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "export",
         exitCodeList = {
-            "0:all entries are at Nacos; with --dry-run: none is known to be refused",
-            "1:something was refused; it is named",
+            "0:all entries are at Nacos; with --dry-run: no rejection is expected",
+            "1:Nacos rejected the entries that the output names",
             "2:a registry cannot be reached, or an argument is wrong"
         },
         description =
@@ -71,8 +71,8 @@ public final class ExportCommand implements Subcommand {
 
     @Option(
             names = "--follow",
-            description = "Runs until it is stopped. Nacos then removes its ephemeral copies."
-                    + " All copies are ephemeral if the login may not write persistent ones.")
+            description = "Runs until it is stopped. Nacos then removes its ephemeral copies. All copies are ephemeral if the "
++ "account may not write persistent ones.")
     private boolean follows;
 
     @Option(
@@ -91,7 +91,7 @@ public final class ExportCommand implements Subcommand {
             description = "The Nacos groups to export. Default: all.")
     private List<String> groups = new ArrayList<>();
 
-    @Option(names = "--rate", paramLabel = "N", description = "The most requests to Nacos in a second. Default 200.")
+    @Option(names = "--rate", paramLabel = "N", description = "Maximum number of requests to Nacos per second. Default: 200.")
     private int rate = 200;
 
     private Duration within = Duration.ofSeconds(10);
@@ -102,7 +102,7 @@ public final class ExportCommand implements Subcommand {
     @Mixin
     private final JsonOption json = new JsonOption();
 
-    @Option(names = "--within", paramLabel = "TIME", description = "Time limit for each answer. Default 10s.")
+    @Option(names = "--within", paramLabel = "TIME", description = "Timeout for each response. Default: 10s.")
     void setWithin(String typed) {
         within = OptionValue.duration("within", typed, "100ms", "10m");
     }

@@ -19,8 +19,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "callers",
         description =
-                "Lists the clients of all nodes that subscribe to an application, or have read it in the last five"
-                        + " minutes, with their applications, and what the application calls. Needs the role operate.")
+                {"Lists the callers of an application, and the applications that it calls.",
+"A caller is a client that watches the application, or has read it in the last five minutes. Clients "
++ "of the native API count only if they watch. Needs the role operate."})
 public final class CallersCommand extends NodeCommand {
     @Parameters(paramLabel = "APP", description = "The application.")
     private String app = "";

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "cancel",
         aliases = "deregister",
-        description = "Removes an instance. It comes back if its client still runs, and the output says so.")
+        description = "Deregisters an instance. If its client is still running, it registers again.")
 public final class CancelCommand extends InstanceCommand {
     record Cancelled(String app, String id, boolean comesBack) {}
 

@@ -13,7 +13,7 @@ import java.io.PrintWriter;
 import java.util.List;
 import picocli.CommandLine.Command;
 
-@Command(name = "get", description = "Shows an instance: status, address, lease, metadata.")
+@Command(name = "get", description = "Shows an instance's status, address, lease, metadata and health check.")
 public final class GetCommand extends InstanceCommand {
     @Override
     public int run(Console console) {

@@ -11,7 +11,7 @@ abstract class InstanceCommand extends NodeCommand {
     @Parameters(index = "0", paramLabel = "APP", description = "Name of the application, in any letter case.")
     private String app = "";
 
-    @Parameters(index = "1", paramLabel = "ID", description = "Id of the instance, as rollcall ls APP shows it.")
+    @Parameters(index = "1", paramLabel = "ID", description = "ID of the instance, as rollcall ls APP shows it.")
     private String id = "";
 
     InstanceClient connect(Console console) {

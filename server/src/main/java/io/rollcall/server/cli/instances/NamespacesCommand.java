@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "namespaces",
-        description = "Lists public and the namespaces that have instances, as far as you may read them.")
+        description = "Lists public and the other namespaces that have instances, if you may read them.")
 public final class NamespacesCommand extends NodeCommand {
     @Override
     public int run(Console console) {

@@ -11,14 +11,14 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "override",
-        description = "Sets a status that counts more than what the instance says, or removes it again.")
+        description = "Overrides the status that an instance reports, or removes the override.")
 public final class OverrideCommand extends InstanceCommand {
     private static final String NONE = "NONE";
 
     @Parameters(
             index = "2",
             paramLabel = "STATUS",
-            description = "up, down, starting or out-of-service; none removes what was set.")
+            description = "up, down, starting or out-of-service; none removes the override.")
     private String typedStatus = "";
 
     @Override

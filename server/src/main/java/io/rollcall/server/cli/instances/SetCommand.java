@@ -21,31 +21,31 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "set",
-        description = "Sets a weight or metadata that counts more than what instances register, or removes it again.")
+        description = "Overrides the registered weight or metadata of instances, or removes such a value.")
 public final class SetCommand extends NodeCommand {
 
     @Parameters(index = "0", paramLabel = "APP", description = "Name of the application, in any letter case.")
     private String app = "";
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "ID", description = "Id of one instance.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "ID", description = "ID of one instance.")
     private @Nullable String id;
 
     @Option(
             names = "--where",
             paramLabel = "NAME=VALUE",
-            description = "Changes the present instances with this host, zone or metadata value. Repeatable.")
+            description = "Changes the registered instances with this host, zone or metadata value. Repeatable.")
     private List<String> where = new ArrayList<>();
 
-    @Option(names = "--all", description = "Changes all present instances of the application.")
+    @Option(names = "--all", description = "Changes all registered instances of the application.")
     private boolean all;
 
-    @Option(names = "--weight", paramLabel = "NUMBER", description = "From 0 to 10000; none removes what was set.")
+    @Option(names = "--weight", paramLabel = "NUMBER", description = "From 0 to 10000; none restores the registered weight.")
     private @Nullable String weight;
 
     @Option(names = "--metadata", paramLabel = "KEY=VALUE", description = "Sets a metadata entry. Repeatable.")
     private List<String> metadata = new ArrayList<>();
 
-    @Option(names = "--unset", paramLabel = "KEY", description = "Removes a metadata entry that was set. Repeatable.")
+    @Option(names = "--unset", paramLabel = "KEY", description = "Removes a value of --metadata, but never registered metadata. Repeatable.")
     private List<String> unset = new ArrayList<>();
 
     @Override

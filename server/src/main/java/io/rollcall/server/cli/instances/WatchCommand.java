@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "watch",
-        description = "Prints all instances, and then each change as it happens. With --json, one document a line.")
+        description = "Prints all instances, and then each change. With --json, prints one document per line.")
 public final class WatchCommand extends NodeCommand {
     @Parameters(arity = "0..*", paramLabel = "APP", description = "Only these applications, in any letter case.")
     private List<String> named = new ArrayList<>();

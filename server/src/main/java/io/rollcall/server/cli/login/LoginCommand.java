@@ -26,8 +26,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "login",
         description = {
-            "Signs you in at your company's provider, with a browser.",
-            "Later commands use the login for the nodes of --at, unless you give them other credentials."
+            "Signs you in at your OIDC provider, with a browser.",
+            "Later commands send the token to the nodes of --at, unless you give them other credentials."
         })
 public final class LoginCommand implements Subcommand {
     private static final String ROUTE = "login";
@@ -39,7 +39,7 @@ public final class LoginCommand implements Subcommand {
     @Option(
             names = "--listen-port",
             paramLabel = "PORT",
-            description = "The provider sends the browser back to http://localhost:PORT/. Default: 8769.")
+            description = "The provider redirects the browser to http://localhost:PORT/. Default: 8769.")
     private int port = 8769;
 
     @Option(names = "--no-browser", description = "Prints the provider's URL, and opens no browser.")

@@ -31,11 +31,12 @@ abstract class MaintenanceChange extends NodeCommand {
             names = "--reason",
             paramLabel = "TEXT",
             description =
-                    "Why the instances are out of service. The command refuses to change a rule with another reason.")
+                    "Why the instances are out of service, in up to 200 characters that all readers see. An existing rule"
++ " must have the same reason.")
     @Nullable
     String reason;
 
-    @Option(names = "--take-over", description = "Also changes a rule of another login, or with another reason.")
+    @Option(names = "--take-over", description = "Also changes a rule of another account, or with another reason.")
     private boolean takesOver;
 
     @Option(names = "--dry-run", description = "Shows the instances, and changes nothing.")
@@ -45,7 +46,7 @@ abstract class MaintenanceChange extends NodeCommand {
             names = "--ignore-node",
             paramLabel = "NAME",
             split = ",",
-            description = "Goes on without this silent node. Use it only if the node serves no callers.")
+            description = "Continues without this silent node. Use it only if the node serves no callers.")
     private List<String> ignoredNodes = new ArrayList<>();
 
     private @Nullable Duration wait;
@@ -59,7 +60,7 @@ abstract class MaintenanceChange extends NodeCommand {
             names = "--wait",
             paramLabel = "TIME",
             description =
-                    "Gives up after this time, and undoes nothing. Default 10m, or twice the delay or stable time if that is longer.")
+                    "The timeout, which undoes nothing. Default: 10m, or twice the delay or stable time if that is longer.")
     void setWait(String typed) {
         wait = OptionValue.duration("wait", typed, "1s", "24h");
     }
@@ -72,9 +73,9 @@ abstract class MaintenanceChange extends NodeCommand {
     static void describeExitCodes(CommandSpec spec) {
         spec.usageMessage()
                 .exitCodeList(UsageMessageSpec.keyValuesMap(
-                        "0:it is safe to go on",
-                        "1:refused, or the wait is unfinished",
-                        "2:no node answers, or an argument is wrong",
+                        "0:it is safe to continue",
+                        "1:rejected, or the wait is unfinished",
+                        "2:no node responds, or an argument is wrong",
                         INCOMPLETE + ":the rule has begun or ended, but some instances have not changed"));
     }
 

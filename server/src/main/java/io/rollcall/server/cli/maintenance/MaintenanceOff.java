@@ -14,13 +14,13 @@ final class MaintenanceOff extends MaintenanceChange {
     @Option(names = "--no-restart", description = "Accepts instances that have not restarted.")
     private boolean acceptsOld;
 
-    @Option(names = "--force", description = "Ends the rule without a check of the instances, also if they are gone.")
+    @Option(names = "--force", description = "Ends the rule without checking the instances, even if they are gone.")
     private boolean isForced;
 
     @Option(
             names = "--weight",
             paramLabel = "NUMBER",
-            description = "Sets this weight before the instances get calls, as rollcall set does.")
+            description = "Sets this weight before the instances receive traffic; none removes it.")
     private @Nullable String weight;
 
     private @Nullable Duration stable;
@@ -33,7 +33,8 @@ final class MaintenanceOff extends MaintenanceChange {
             names = "--stable",
             paramLabel = "TIME",
             description =
-                    "How long the same processes must stay UP, and then give a sign of life. Default 10s, or 0s with --no-restart.")
+                    "How long the same processes must stay UP. Unless it is 0s, each must then pass a probe or send a "
++ "heartbeat. Default: 10s, or 0s with --no-restart.")
     void setStable(String typed) {
         stable = OptionValue.duration("stable", typed, "0s", "1h");
     }

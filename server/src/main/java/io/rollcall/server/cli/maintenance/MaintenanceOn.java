@@ -12,18 +12,20 @@ import picocli.CommandLine.Option;
 @Command(
         name = "on",
         description =
-                "Takes the matching instances out of service, also later ones, and waits until they get no more calls. The rule lasts through restarts.")
+                "Takes the matching instances out of service, and waits until they receive no traffic. The rule also "
++ "covers later instances, and survives restarts.")
 final class MaintenanceOn extends MaintenanceChange {
     @Option(
             names = "--expect",
             paramLabel = "N",
             description =
-                    "Announces N instances of APP, for which maintenance off waits. They need not run yet. 0 permits any rule without instances.")
+                    "Announces N instances of APP, for which maintenance off waits. They need not run yet. 0 permits a "
++ "rule that matches nothing, also without APP.")
     private @Nullable Integer expected;
 
     @Option(
             names = "--take-last",
-            description = "Confirms that an application or a virtual address may lose its last living instance.")
+            description = "Confirms that an application or a virtual address may lose its last healthy instance.")
     private boolean takesLast;
 
     private @Nullable Duration length;
@@ -33,7 +35,8 @@ final class MaintenanceOn extends MaintenanceChange {
         super("on");
     }
 
-    @Option(names = "--for", paramLabel = "TIME", description = "Ends the rule after this time, such as 2h.")
+    @Option(names = "--for", paramLabel = "TIME", description = "Ends the rule after this time, such as 2h, without checking the instances. Use it with an IP address"
++ " that another machine may get later.")
     void setLength(String typed) {
         length = OptionValue.duration("for", typed, "1s", "365d");
     }
@@ -41,7 +44,7 @@ final class MaintenanceOn extends MaintenanceChange {
     @Option(
             names = "--delay",
             paramLabel = "TIME",
-            description = "How long callers may use an old list. Default: the node's maintenance.delay, usually 70s.")
+            description = "How long callers may use a cached list. Default: the node's maintenance.delay, usually 70s.")
     void setDelay(String typed) {
         delay = OptionValue.duration("delay", typed, "0s", "1h");
     }

@@ -20,7 +20,7 @@ final class SelectorOptions {
             index = "1",
             arity = "0..1",
             paramLabel = "ID",
-            description = "Id of one instance. Use --host if a restart changes the id.")
+            description = "ID of one instance. Use --host if a restart changes the ID.")
     private @Nullable String id;
 
     @Option(names = "--host", paramLabel = "HOST", description = "Selects by the registered host name or IP address.")
@@ -29,7 +29,7 @@ final class SelectorOptions {
     @Option(names = "--zone", paramLabel = "ZONE", description = "Selects by zone.")
     private @Nullable String zone;
 
-    @Option(names = "--where", paramLabel = "KEY=VALUE", description = "Selects by registered metadata. Repeatable.")
+    @Option(names = "--where", paramLabel = "KEY=VALUE", description = "Selects by registered metadata, and ignores the values of rollcall set. Repeatable.")
     private List<String> where = new ArrayList<>();
 
     @Option(names = "--all-namespaces", description = "Selects in all namespaces. Not with APP.")

@@ -22,14 +22,13 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "diff",
-        exitCodeList = {"0:no difference", "1:they differ", "2:one cannot be read"},
+        exitCodeList = {"0:the registries are equal", "1:the registries differ", "2:a registry cannot be read"},
         description =
-                "Shows what differs between two registries, each a Rollcall node, a Eureka server or a Nacos server.")
+                "Compares two registries. Each may be a Rollcall node, a Eureka server or a Nacos server.")
 public final class DiffCommand implements Subcommand {
     private static final int DIFFERENT = 1;
     private static final Duration WATCH_INTERVAL = Duration.ofSeconds(1);
-    private static final String URL = "URL of a registry; https://name:password@host/ if it needs a login."
-            + " That of a Nacos server ends with /nacos.";
+    private static final String URL = "URL of a registry, with credentials as in https://name:password@host/. The URL of a Nacos server ends with /nacos.";
 
     @Parameters(index = "0", paramLabel = "FIRST", description = URL)
     private String firstUrl = "";
@@ -43,7 +42,7 @@ public final class DiffCommand implements Subcommand {
             description = "Replaces --credentials-file for FIRST.")
     private @Nullable Path firstCredentials;
 
-    @Option(names = "--watch", description = "Looks each second until both are equal for a while.")
+    @Option(names = "--watch", description = "Compares every second, until the registries have been equal for the time in --for.")
     private boolean watches;
 
     @Option(
@@ -54,7 +53,7 @@ public final class DiffCommand implements Subcommand {
             description = "Applications to leave out, such as the Eureka servers' own.")
     private List<String> excepted = List.of();
 
-    @Option(names = "--json", description = "Writes one JSON document instead of lines.")
+    @Option(names = "--json", description = "Prints only JSON on standard output.")
     private boolean json;
 
     @Mixin
@@ -66,12 +65,12 @@ public final class DiffCommand implements Subcommand {
     @Option(
             names = "--for",
             paramLabel = "TIME",
-            description = "How long both must be equal without a break. Default 10s.")
+            description = "How long the registries must stay equal. Default: 10s.")
     void setEqualFor(String typed) {
         equalFor = OptionValue.duration("for", typed, "0s", "1h");
     }
 
-    @Option(names = "--timeout", paramLabel = "TIME", description = "After how long the watch gives up. Default 5m.")
+    @Option(names = "--timeout", paramLabel = "TIME", description = "The timeout of --watch. Default: 5m.")
     void setTimeout(String typed) {
         timeout = OptionValue.duration("timeout", typed, "1s", "24h");
     }

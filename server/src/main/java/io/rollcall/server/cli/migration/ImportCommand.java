@@ -21,12 +21,12 @@ import picocli.CommandLine.Option;
 @Command(
         name = "import",
         exitCodeList = {
-            "0:all came over, or was there as new; with --dry-run: would",
-            "1:something did not or cannot come; it is named",
-            "2:a registry cannot be read, or stopped answering"
+            "0:all instances were copied or already up to date; with --dry-run: they would be",
+            "1:the instances that the output names were not or cannot be copied",
+            "2:a registry cannot be read, or stopped responding"
         },
         description =
-                "Registers at a node what another registry holds: a Rollcall node, a Eureka server or a Nacos server.")
+                "Copies the instances of another registry: a Rollcall node, a Eureka server or a Nacos server.")
 public final class ImportCommand implements Subcommand {
     @Option(
             names = "--from",
@@ -39,7 +39,7 @@ public final class ImportCommand implements Subcommand {
             names = "--to",
             paramLabel = "URL",
             description =
-                    "The registry to fill. Default: the first node of ROLLCALL_AT, or " + NodeClient.LOCAL_NODE + ".")
+                    "The target registry. Default: the first node of ROLLCALL_AT, or " + NodeClient.LOCAL_NODE + ".")
     private @Nullable String target;
 
     @Option(
@@ -48,7 +48,7 @@ public final class ImportCommand implements Subcommand {
             description = "Replaces --credentials-file for --from.")
     private @Nullable Path sourceCredentials;
 
-    @Option(names = "--dry-run", description = "Lists what would come over, and what is odd about it; changes nothing.")
+    @Option(names = "--dry-run", description = "Lists what would be copied, with warnings, and changes nothing.")
     private boolean dryRun;
 
     @Mixin

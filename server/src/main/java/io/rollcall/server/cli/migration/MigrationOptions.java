@@ -37,7 +37,7 @@ final class MigrationOptions {
     /** Each note is printed once, although diff --watch reads each second. */
     private final Set<String> noted = new HashSet<>();
 
-    @Option(names = "--within", paramLabel = "TIME", description = "Time limit for each answer. Default 30s.")
+    @Option(names = "--within", paramLabel = "TIME", description = "Timeout for each response. Default: 30s.")
     void setWithin(String typed) {
         within = OptionValue.duration("within", typed, "100ms", "10m");
     }

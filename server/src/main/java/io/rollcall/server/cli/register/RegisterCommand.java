@@ -39,9 +39,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "register",
         description =
-                "Registers an instance and renews it until this command is stopped. With -- COMMAND, it runs the program,"
-                        + " registers once the port answers, and ends with the program's exit code. With --persistent, it stores an"
-                        + " entry that needs no renewals, and ends.")
+                {"Registers an instance, and sends its heartbeats until you stop the command.",
+"With -- COMMAND, it starts the program even if no node responds, and registers it once its port "
++ "accepts connections. On SIGTERM, SIGINT or SIGHUP, it deregisters and then stops the program. It "
++ "returns the program's exit code."})
 public final class RegisterCommand implements Subcommand {
     /** A node's first persistent write waits up to 30 s for the Raft engine. */
     private static final Duration TIMEOUT_OF_ENTRY = Duration.ofMinutes(1);
@@ -59,33 +60,34 @@ public final class RegisterCommand implements Subcommand {
     @Option(
             names = "--id",
             paramLabel = "ID",
-            description = "Id of the instance, unique within the application. Default: HOST:PORT.")
+            description = "ID of the instance, unique within the application. Default: HOST:PORT.")
     private @Nullable String id;
 
     @Option(
             names = "--host",
             paramLabel = "HOST",
-            description = "Where others reach it. Default: the address from which this machine asks the node.")
+            description = "The host at which callers reach the instance. Default: the address from which this machine calls the node.")
     private @Nullable String host;
 
     @Option(
             names = "--ip",
             paramLabel = "ADDRESS",
-            description = "Its IP address. Default: that of the host; a persistent entry keeps the name.")
+            description = "The instance's IP address, for a host name that this machine cannot resolve. Default: that of the "
++ "host; a persistent entry keeps the name.")
     private @Nullable String ip;
 
     @Option(
             names = "--metadata",
             paramLabel = "KEY=VALUE",
-            description = "An entry of the metadata. Repeat the option for more.")
+            description = "A metadata entry. Repeatable.")
     private List<String> entries = new ArrayList<>();
 
-    @Option(names = "--now", description = "Registers at once, without waiting for the port.")
+    @Option(names = "--now", description = "Registers at once, and starts the program even if its port is already in use.")
     private boolean now;
 
     @Option(
             names = "--persistent",
-            description = "Stores or replaces a persistent entry, which stays until it is cancelled.")
+            description = "Stores or replaces a persistent entry, and exits. The entry stays until it is deregistered.")
     private boolean isPersistent;
 
     @Mixin
@@ -97,7 +99,7 @@ public final class RegisterCommand implements Subcommand {
             names = "--port",
             paramLabel = "PORT",
             required = true,
-            description = "The port at which the instance answers.")
+            description = "The port on which the instance listens.")
     void setPort(String typed) {
         port = typed.matches("[0-9]{1,5}") ? Integer.parseInt(typed) : 0;
         if (port < 1 || port > Port.GREATEST) {

@@ -23,14 +23,14 @@ public final class AccessOptions {
             names = "--trusted-file",
             paramLabel = "FILE",
             description =
-                    "Certificate (PEM) of the CA behind https URLs. Default: ROLLCALL_TRUSTED_FILE, or those of Java.")
+                    "CA certificate (PEM) for https URLs. Default: ROLLCALL_TRUSTED_FILE, or Java's trust store.")
     private @Nullable String trustedFile;
 
     @Option(
             names = "--credentials-file",
             paramLabel = "FILE",
             description =
-                    "File with one line name:password or a token, for each URL that has none. Default: ROLLCALL_CREDENTIALS_FILE.")
+                    "File with name:password or a token, for URLs without credentials. Default: ROLLCALL_CREDENTIALS_FILE.")
     private @Nullable String credentialsFile;
 
     @Option(

@@ -15,13 +15,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options and exit codes of all commands that ask a node. */
-@Command(exitCodeList = {"0:done", "1:refused, or not found", "2:no node can be asked, or an argument is wrong"})
+@Command(exitCodeList = {"0:done", "1:rejected, or not found", "2:no node is available, or an argument is wrong"})
 public final class NodeOptions {
     @Option(
             names = "--at",
             paramLabel = "URL",
             description =
-                    "A node. Of several, with commas between, the first that answers is asked.%nDefault: ROLLCALL_AT, or "
+                    "Comma-separated nodes. The command uses the first that responds.%nDefault: ROLLCALL_AT, or "
                             + NodeClient.LOCAL_NODE)
     private @Nullable String urls;
 

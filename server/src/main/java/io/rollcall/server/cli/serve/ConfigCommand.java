@@ -9,7 +9,7 @@ import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-@Command(name = "config", description = "Prints the settings in force and where each comes from.")
+@Command(name = "config", description = "Prints the effective settings and their sources.")
 public final class ConfigCommand extends SettingsCommand {
     @Mixin
     private final JsonOption json = new JsonOption();

@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "access",
-        description = "Lists and changes who may use a node. A running node reads the file again every second.",
+        description = "Manages the accounts in an access file. A running node reloads the file every second.",
         subcommands = {AccessCommand.Add.class, AccessCommand.Show.class, AccessCommand.Remove.class})
 public final class AccessCommand {
 
@@ -43,7 +43,7 @@ public final class AccessCommand {
         Path file = Path.of("");
     }
 
-    @Command(name = "list", description = "Lists names, roles and conditions.")
+    @Command(name = "list", description = "Lists the accounts, with their roles and conditions.")
     static final class Show extends OnFile {
         @Mixin
         private final JsonOption json = new JsonOption();
@@ -85,16 +85,16 @@ public final class AccessCommand {
     @Command(
             name = "add",
             description =
-                    "Adds a name, or another password for it, and prints the new password. With --when, adds a condition instead.")
+                    "Adds an account, or another password for it, and prints the new password. With --when, adds a condition instead.")
     static final class Add extends OnFile {
-        @Parameters(index = "0", paramLabel = "NAME", description = "Name of a person or a program.")
+        @Parameters(index = "0", paramLabel = "NAME", description = "Name of the account.")
         private String name = "";
 
         @Parameters(
                 index = "1",
                 paramLabel = "ROLE",
-                description = "read, register=APPLICATIONS (names with commas between, * for any part of one), operate,"
-                        + " eureka or admin.")
+                description = "read, register=APPLICATIONS, operate, eureka or admin. APPLICATIONS is a comma-separated list, in "
++ "which * is a wildcard.")
         private String role = "";
 
         @Option(
@@ -107,8 +107,7 @@ public final class AccessCommand {
                 names = "--namespace",
                 paramLabel = "NAMES",
                 description =
-                        "Limits the role read, register or operate to these namespaces: names with commas between, * for any"
-                                + " part of one.")
+                        "Limits the role read, register or operate to these comma-separated namespaces. * is a wildcard.")
         private @Nullable String namespaces;
 
         @Option(
@@ -178,13 +177,13 @@ public final class AccessCommand {
 
     @Command(
             name = "remove",
-            description = "Removes a name with all of its passwords and conditions.",
-            exitCodeList = {"0:done", "1:the file does not have the name", "2:failed; the message says why"})
+            description = "Removes an account with all of its passwords and conditions.",
+            exitCodeList = {"0:done", "1:the file has no such account", "2:failed; the message says why"})
     static final class Remove extends OnFile {
-        @Parameters(index = "0", paramLabel = "NAME", description = "The name.")
+        @Parameters(index = "0", paramLabel = "NAME", description = "Name of the account.")
         private String name = "";
 
-        @Option(names = "--old", description = "Keeps the newest password of the name, and its conditions.")
+        @Option(names = "--old", description = "Keeps the account's newest password and its conditions.")
         private boolean keepsNewest;
 
         @Override

@@ -17,22 +17,22 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "init",
-        description = "Writes certificates, secrets and configuration for one node or for all nodes of a cluster.")
+        description = "Generates certificates, secrets and settings for one node or a cluster.")
 public final class InitCommand implements Subcommand {
     @Parameters(
             arity = "0..*",
             paramLabel = "NODE=HOST",
-            description = "Name of a node, and all host names and IP addresses at which others reach it, with"
-                    + " commas between. HOST:PORT sets its port. Nodes use the first host among themselves.")
+            description = "A node's name, and its comma-separated host names and IP addresses. HOST:PORT sets its port. Other "
++ "nodes use the first host.")
     private List<String> nodes = new ArrayList<>();
 
-    @Option(names = "--folder", paramLabel = "DIR", description = "The directory to create. Default secured.")
+    @Option(names = "--folder", paramLabel = "DIR", description = "The directory to create. Default: secured.")
     private Path folder = Path.of("secured");
 
     @Option(
             names = "--add",
             description =
-                    "Writes the directories of further nodes for the node or cluster in DIR, and prints how they join.")
+                    "Generates the directories of additional nodes for the setup in DIR, and prints how they join.")
     private boolean adds;
 
     @Option(

@@ -24,9 +24,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "why",
         description =
-                "Says why callers see an instance, or do not, and what happened to it. Without ID, gives the verdict"
-                        + " of the application, its lost instances and its callers. With ID, also says which address callers use."
-                        + " Asks every node of --at, because each knows a part.")
+                {"Explains whether an instance receives traffic, and what happened to it.",
+"Without ID, shows the application's verdict, lost instances and callers. It queries every node of "
++ "--at, because each knows only a part. With ID, the exit code is 1 if no node lists the instance."})
 public final class WhyCommand extends NodeCommand {
     /** The answer for an instance or an application. */
     interface Report {
@@ -45,7 +45,7 @@ public final class WhyCommand extends NodeCommand {
             index = "1",
             arity = "0..1",
             paramLabel = "ID",
-            description = "Id of the instance, as rollcall ls APP shows it.")
+            description = "ID of the instance, as rollcall ls APP shows it.")
     private @Nullable String id;
 
     @Override

@@ -244,7 +244,7 @@ public final class CheckScheduler {
         }
     }
 
-    /** Removes the health status of an entry that is no longer checked. Otherwise it could stay DOWN forever. */
+    /** Removes the health status of an unchecked entry, so that it does not stay DOWN. This needs a majority. */
     private void withdrawIfUnchecked(EntryCheck entry) {
         if (entry.isMine() && !entry.isDialled()) {
             publish(entry, null);

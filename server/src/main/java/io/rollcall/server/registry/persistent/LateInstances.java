@@ -11,7 +11,10 @@ import java.util.function.Predicate;
 
 /**
  * Finds the ephemeral instances that this node admitted only because it lacked an operator's entry. Only the admitting
- * node knows the login and the time, so no other instance is ever suspected. Times are wall milliseconds. Thread-safe.
+ * node knows the account and the time, so no other instance is ever suspected. Times are wall milliseconds. Thread-safe.
+ *
+ * <p>A late instance stays if this node restarts before it has caught up, and can stay if the entry changes meanwhile.
+ * An earlier instance counts as late if it registers again at a node that lacks both the instance and the entry.
  */
 final class LateInstances {
     /** The heap of a note: its entry in the map and its time. The registry counts the key. */
