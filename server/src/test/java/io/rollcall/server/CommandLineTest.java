@@ -112,7 +112,7 @@ class CommandLineTest {
                 raft.members: a@127.0.0.1:%d,b@127.0.0.1:%d
                 """
                         .formatted(folder, access, Ports.free(), Ports.free()),
-                "through the Raft port, without a login");
+                "through the Raft port, without credentials");
     }
 
     @ParameterizedTest

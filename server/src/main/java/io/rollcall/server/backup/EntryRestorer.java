@@ -58,7 +58,7 @@ public record EntryRestorer(Registry registry, Caller caller) {
             if (result instanceof Outcome.Committed) {
                 restored++;
             } else if (result instanceof Outcome.Refused no && no.reason() == Outcome.Reason.WRONG_MODE) {
-                left.add(left(one.getKey(), "an ephemeral instance has this id: cancel it first"));
+                left.add(left(one.getKey(), "an ephemeral instance has this id: deregister it first"));
             } else if (result instanceof Outcome.Refused no && no.reason() != Outcome.Reason.PRECONDITION_FAILED) {
                 failure = Optional.of(no);
             } else {

@@ -74,8 +74,7 @@ public final class RaftConfig {
                 && !config.get(Keys.ACCESS_ANONYMOUS).equals("all");
         if (needsLogins && config.get(Keys.RAFT_MEMBERS).size() > 1) {
             throw new InvalidConfigException(config.named(Keys.RAFT_MEMBERS)
-                    + ": each user of this machine could change persistent entries through the Raft port, without a"
-                    + " login. Set raft.tls-key-file, raft.tls-certificates-file and raft.tls-trusted-file, whose files"
+                    + ": each user of this machine could change persistent entries through the Raft port, without credentials. Set raft.tls-key-file, raft.tls-certificates-file and raft.tls-trusted-file, whose files"
                     + " 'rollcall init' writes, or permit it with --insecure");
         }
         return PeerSecurity.LOOPBACK_ONLY;

@@ -174,7 +174,7 @@ final class Restart {
         if (begun == null) {
             wait = new Wait(node.environment().wall().instant(), loop.nanos() + graceTime.toNanos());
             log.warn(
-                    "this node has no last list, so it answers reads with 503 until a peer answers, or for {} s ({})",
+                    "this node has no saved registry, so reads get 503 until a peer responds, or for {} s ({})",
                     graceTime.toSeconds(),
                     Keys.RESTART_GRACE.name());
             return false;

@@ -25,7 +25,7 @@ import java.util.function.Supplier;
 final class PersistentOperations {
 
     private static final String IS_EPHEMERAL =
-            "an ephemeral instance has this id, so a persistent registration of it is refused; cancel it, or change"
+            "an ephemeral instance has this id, so a persistent registration of it is rejected; deregister it, or change"
                     + " its mode with POST /api/v1/instances/{app}/{id}/mode?ephemeral=false";
 
     private final Replica replica;

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 public final class Registry {
 
     private static final String IS_PERSISTENT =
-            "this id is persistent: an ephemeral registration of it is refused; register it with ephemeral=false, or"
+            "this id is persistent: an ephemeral registration of it is rejected; register it with ephemeral=false, or"
                     + " change its mode with POST /api/v1/instances/{app}/{id}/mode?ephemeral=true";
 
     private final Replica replica;

@@ -188,7 +188,7 @@ record RemoteAccess(
                 + remote.credentialsFile().map(Path::toString).orElse("the URL");
         boolean isNacos = remote.kind() == Remote.Kind.NACOS;
         boolean logsIn = server.authorization() != null;
-        String login = logsIn ? "it does not accept " + credentials : "it needs a login; add credentials-file=";
+        String login = logsIn ? "it does not accept " + credentials : "it needs credentials; add credentials-file=";
         if (status == 500 && logsIn && isNacos) {
             return "Nacos 3 does so for a wrong password; check " + credentials + ", and its log";
         }

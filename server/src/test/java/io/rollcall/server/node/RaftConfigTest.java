@@ -61,6 +61,6 @@ class RaftConfigTest {
 
         assertThatThrownBy(() -> RaftConfig.settings(config))
                 .isInstanceOf(InvalidConfigException.class)
-                .hasMessageContainingAll("without a login", "raft.tls-key-file", "rollcall init");
+                .hasMessageContainingAll("without credentials", "raft.tls-key-file", "rollcall init");
     }
 }

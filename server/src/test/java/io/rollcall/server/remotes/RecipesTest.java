@@ -83,7 +83,7 @@ class RecipesTest {
                 assertThat(CommandRun.of("doctor", "--port", "0", "--remotes", "west=" + plain)
                                 .out())
                         .contains("use https")
-                        .doesNotContain("login");
+                        .doesNotContain("login", "needs credentials");
                 assertThat(CommandRun.of("import", "--dry-run", "--from", plain).err())
                         .contains("use https");
             }

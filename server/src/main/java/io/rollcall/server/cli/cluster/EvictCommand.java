@@ -182,7 +182,7 @@ public final class EvictCommand extends NodeCommand {
                 .filter(app -> app.losesLast() && app.living() > 0 && preview.silentNodes() == SilentNodes.INCLUDED)
                 .forEach(app -> console.err()
                         .println("rollcall: all healthy instances of " + name(app)
-                                + " are at a silent or stopped node, so they go too when their leases end"));
+                                + " are at a silent or stopped node, so they are removed too when their leases expire"));
         String advice =
                 switch (preview.silentNodes()) {
                     case NONE, INCLUDED -> "";

@@ -138,7 +138,7 @@ final class RecoverCommand implements Subcommand {
     }
 
     private static boolean isConfirmed(Console console) {
-        console.out().print("Recover only one member, and only if the others are lost for good. Type yes to go on: ");
+        console.out().print("Recover only one member, and only if the others are lost for good. Type yes to continue: ");
         console.out().flush();
         return PasswordPrompt.firstLine(System.in).strip().equalsIgnoreCase("yes");
     }

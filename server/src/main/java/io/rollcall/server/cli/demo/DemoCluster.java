@@ -126,7 +126,7 @@ public final class DemoCluster implements AutoCloseable {
         int code = node.process.onExit().join().exitValue();
         if (!closing) {
             say("Node " + node.name + " (pid " + node.process.pid() + ") has ended with code " + code
-                    + "; the others go on.");
+                    + "; the others keep running.");
         }
         node.ended.countDown();
     }
@@ -158,13 +158,13 @@ public final class DemoCluster implements AutoCloseable {
         say("Try the cluster:");
         say("  What the nodes know of each other: curl " + first.page() + "api/v1/cluster");
         say("  Find a service as a proxy does:    " + Demo.dig(config, first.dnsPort));
-        say("  Let one stand still, and go on:    kill -STOP " + first.process.pid() + "; kill -CONT "
+        say("  Pause one, and resume it:          kill -STOP " + first.process.pid() + "; kill -CONT "
                 + first.process.pid());
-        say("  Let an entry stay without renewals: curl -X PUT -H 'Content-Type: application/json' -d '"
+        say("  Register a persistent entry:       curl -X PUT -H 'Content-Type: application/json' -d '"
                 + "{\"instance\":{\"hostName\":\"crm.example\",\"ipAddr\":\"127.0.0.1\"}}' '"
                 + first.page() + "api/v1/instances/CRM/crm-1?ephemeral=false'");
-        say("  End one, and look at the others:   kill -9 " + first.process.pid());
-        say("    The samples of that node end with it; the others show them until their leases of 15 s have run out.");
+        say("  Kill one, and look at the others:  kill -9 " + first.process.pid());
+        say("    The samples of that node end with it; the others show them until their leases of 15 s expire.");
         say("Ctrl-C ends them all; nothing is kept.");
         for (Node node : nodes) {
             node.ended.await();

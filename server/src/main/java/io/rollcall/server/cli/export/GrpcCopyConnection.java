@@ -186,13 +186,13 @@ final class GrpcCopyConnection implements CopyConnection {
     private RuntimeException explained(ServerReader.RefusedException refused) {
         if (refused.status() == DENIED && server.credentials().isEmpty()) {
             return new ServerReader.RefusedException(
-                    DENIED, "needs a login: put name and password into the URL, or into a --credentials-file");
+                    DENIED, "needs credentials: put name and password into the URL, or into a --credentials-file");
         }
         return switch (refused.status()) {
             case DENIED ->
                 new ServerReader.RefusedException(
                         DENIED,
-                        refused.getMessage() + " The login needs the rights to read and write namespace "
+                        refused.getMessage() + " The account needs the rights to read and write namespace "
                                 + target.namespace());
             case NO_SETUP -> new CommandFailedException(server + " has ended the connection");
             case UNKNOWN_REQUEST ->

@@ -37,7 +37,7 @@ final class StatusPrinter {
         if (!hasWarned && !denied.isEmpty()) {
             hasWarned = true;
             String first = Collections.min(denied.stream().map(ServiceName::vip).toList());
-            console.warn("this Nacos login may not write persistent copies, so services such as "
+            console.warn("this Nacos account may not write persistent copies, so services such as "
                     + first + " get ephemeral ones, which end with this command."
                     + " For persistent copies, log in as an administrator");
         }

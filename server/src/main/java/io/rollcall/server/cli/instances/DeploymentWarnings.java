@@ -13,7 +13,7 @@ record DeploymentWarnings(Console console) {
                 .ifPresent(
                         verdict -> console.warn(
                                 "no healthy instance of " + app
-                                        + " is left; for deployments, use rollcall maintenance on, which refuses to take the last one"));
+                                        + " is left; for deployments, use rollcall maintenance on, which protects the last one"));
     }
 
     void notInService(String what) {

@@ -25,7 +25,7 @@ record DrainReport(DrainDocument document) {
         if (document.pollers() > 0) {
             // Words.time would round down to minutes, and a shorter wait lets calls fail.
             long seconds = (document.slowestPollMillis() + 999) / 1_000;
-            lines.add("Others ask from time to time. Wait another " + seconds + " s before you stop it.");
+            lines.add("Other clients poll. Wait another " + seconds + " s before you stop it.");
         } else if (document.watchers() > 0) {
             lines.add(
                     "Callers with Spring Cloud Alibaba cache it for 35 s more. rollcall maintenance on waits for that too.");

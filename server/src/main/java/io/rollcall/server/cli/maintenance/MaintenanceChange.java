@@ -119,7 +119,7 @@ abstract class MaintenanceChange extends NodeCommand {
             console.err().println("rollcall: " + Words.printable(result.message()));
             return INCOMPLETE;
         }
-        throw CommandFailedException.refused("--wait has passed, and it is not safe to go on: "
+        throw CommandFailedException.refused("--wait has passed, and it is not safe to continue: "
                 + MaintenanceReport.summary(result) + ". Repeat the command to wait longer");
     }
 }

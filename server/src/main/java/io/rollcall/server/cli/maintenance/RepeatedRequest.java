@@ -66,7 +66,7 @@ record RepeatedRequest(NodeClient node, Console console, MaintenanceReport repor
                 }
                 if (console.since(start).compareTo(limit) >= 0) {
                     throw failed.withMessage(
-                            "no node has answered in time, so it is not safe to go on: " + failed.getMessage());
+                            "no node has responded in time, so it is not safe to continue: " + failed.getMessage());
                 }
                 seconds = 1;
                 report.printNoAnswer(failed.getMessage(), console.since(start), limit);

@@ -45,7 +45,7 @@ final class Sidecar {
     int run(List<String> command, boolean awaitsPort, PortProbe port) {
         if (awaitsPort && port.answers()) {
             throw new CommandFailedException("port " + port.port()
-                    + " answers before the program has started: stop what uses it, or register with --now");
+                    + " accepts connections before the program has started: stop the process that uses it, or register with --now");
         }
         Process program = start(command);
         NodeProcess.exitWith(() -> {

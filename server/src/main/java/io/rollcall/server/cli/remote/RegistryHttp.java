@@ -260,7 +260,7 @@ public final class RegistryHttp {
         String cause = answer.detail().map(said -> ". It says: " + said).orElse("");
         return address.login().isPresent()
                 ? "does not accept this token" + status + cause
-                : "needs a login" + status + ": put name and password into the URL, as in "
+                : "needs credentials" + status + ": put name and password into the URL, as in "
                         + address.typed().getScheme()
                         + "://name:password@host:8761/eureka/, or into a --credentials-file" + cause;
     }

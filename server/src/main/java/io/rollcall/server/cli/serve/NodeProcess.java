@@ -122,6 +122,6 @@ public final class NodeProcess {
         }
         String node =
                 config.get(Keys.PEERS).isEmpty() ? "One node" : "Node " + config.get(Keys.NAME) + " of a cluster,";
-        return node + " in development mode: only this machine can reach it, and clients need no login.";
+        return node + " in development mode: only this machine can reach it, and clients need no credentials.";
     }
 }

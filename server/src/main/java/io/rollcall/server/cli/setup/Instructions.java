@@ -21,7 +21,7 @@ public record Instructions(Path folder, Launcher launcher) {
         lines.add("");
         lines.addAll(start(plan, plan.nodes()));
         lines.add("");
-        lines.add("The registry's page asks for a name and a password:");
+        lines.add("The web UI asks for a name and a password:");
         lines.add("  " + plan.nodes().get(0).url() + "/   " + Setup.Secrets.ADMIN_NAME + "   " + secrets.admin());
         lines.add("");
         lines.add("An unchanged Spring application needs "
@@ -114,7 +114,7 @@ public record Instructions(Path folder, Launcher launcher) {
         lines.add("");
         lines.add("2. At each of " + addition.before().each(PlannedNode::name) + ", replace these two lines of "
                 + NodeConfig.FILE + " and restart the node.");
-        lines.add("   Go on to the next one when it is ready:");
+        lines.add("   Continue with the next node when this one is ready:");
         lines.add("");
         lines.add(Keys.PEERS.name() + ": " + addition.all().each(PlannedNode::url));
         lines.add(Keys.RAFT_MEMBERS.name() + ": " + addition.raftMembers());

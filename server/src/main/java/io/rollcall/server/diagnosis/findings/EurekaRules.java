@@ -43,7 +43,7 @@ final class EurekaRules {
                         eureka.peers().isEmpty() ? Finding.Result.NOTE : Finding.Result.PROBLEM,
                         ended("Node " + node + " has refused the changes of a Eureka server in the last minute: "
                                 + refusal),
-                        lookAt("the node's URL and login in that server's defaultZone,"
+                        lookAt("the node's URL and credentials in that server's defaultZone,"
                                 + " and docs/migration.md#who-may-replicate")));
     }
 

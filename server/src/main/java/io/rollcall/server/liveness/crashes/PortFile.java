@@ -81,7 +81,7 @@ public final class PortFile {
         this.saver = unsaved.track(
                 UnsavedFiles.Severity.NOTE,
                 "write " + path,
-                "instances that return late after a restart will get no calls meanwhile; check data-dir");
+                "instances that return late after a restart will receive no traffic meanwhile; check data-dir");
     }
 
     /** Returns the saved rows, and sets the source of later saves. */

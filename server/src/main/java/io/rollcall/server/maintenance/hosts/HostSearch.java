@@ -38,7 +38,7 @@ public record HostSearch(List<LiveInstance> onHost, List<LiveInstance> neighbour
         HostSearch found = of(
                 hosts -> namespaces.stream().flatMap(each -> inventory.instances(each, null, hosts)),
                 Placement.normalize(host),
-                readsAll ? "" : " that this login may read");
+                readsAll ? "" : " that this account may read");
         if (found.absence != null) {
             return List.of(found.absence);
         }
@@ -51,7 +51,7 @@ public record HostSearch(List<LiveInstance> onHost, List<LiveInstance> neighbour
         joined(found.neighbours.stream().map(each -> Inventory.placement(each).host()))
                 .ifPresent(names -> notes.add("the host may have more instances under other names: " + names));
         if (!readsAll) {
-            notes.add("this login may not read all namespaces, so the host may have more instances");
+            notes.add("this account may not read all namespaces, so the host may have more instances");
         }
         return notes;
     }

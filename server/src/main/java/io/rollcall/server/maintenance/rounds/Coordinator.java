@@ -164,7 +164,7 @@ public final class Coordinator implements Executor {
             if ((hasOtherLogin || hasOtherReason) && request.controls(rule.target()) && !request.has(Flag.TAKE_OVER)) {
                 throw new ProblemException(
                         ProblemCode.FOREIGN_RULE,
-                        (hasOtherLogin ? "another login" : "somebody") + " has set this rule "
+                        (hasOtherLogin ? "another account" : "somebody") + " has set this rule "
                                 + (rule.reason().isEmpty()
                                         ? "without a reason"
                                         : "for the reason '" + Excerpt.of(rule.reason(), 120) + "'")

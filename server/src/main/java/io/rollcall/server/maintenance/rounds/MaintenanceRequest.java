@@ -84,7 +84,7 @@ public record MaintenanceRequest(
     Optional<String> limitOfLogin() {
         Identity identity = caller.identity();
         return identity != null && !identity.mayReadAll()
-                ? Optional.of("this login may not read all namespaces, so others may have matching instances")
+                ? Optional.of("this account may not read all namespaces, so others may have matching instances")
                 : Optional.empty();
     }
 

@@ -264,7 +264,7 @@ final class OffOperation implements Coordinator.Operation {
                 .map(why -> Progress.of(State.INCOMPLETE, start + ", but " + why, out))
                 .orElseGet(() -> Progress.of(
                         State.DONE,
-                        start + ", and calls go to "
+                        start + ", and traffic goes to "
                                 + Words.counted(selection.matches().size() - out.size(), "matching instance"),
                         out));
     }

@@ -316,7 +316,7 @@ final class OnOperation implements Coordinator.Operation {
                 .orElseGet(() -> Progress.of(
                         State.DONE,
                         "the rule covers " + Words.counted(selection.matches().size(), "instance")
-                                + ", and it is safe to go on",
+                                + ", and it is safe to continue",
                         List.of()));
     }
 
@@ -342,7 +342,7 @@ final class OnOperation implements Coordinator.Operation {
             throw lastInstance(lastOf, "it stays until rollcall maintenance off --no-restart");
         }
         coordinator.rules.end(created, coordinator.now());
-        coordinator.audit(request, "withdrew the maintenance, because no other instance lives");
+        coordinator.audit(request, "withdrew the maintenance, because no other instance is healthy");
         return coordinator.spread(created).thenApply(unconfirmed -> {
             throw lastInstance(lastOf, outcome);
         });

@@ -100,7 +100,7 @@ final class AccessFileReloads {
                     next.rules().isEmpty() ? "" : " and " + next.rules().size() + " conditions");
         } catch (InvalidConfigException wrong) {
             log.error("access.file: {}. The last good version stays in use", wrong.getMessage());
-            warning = Optional.of("access.file: " + place(wrong) + ": this version was refused, and the log has the"
+            warning = Optional.of("access.file: " + place(wrong) + ": this version was rejected, and the log has the"
                     + " cause. The last good version stays in use, with all its passwords");
         }
     }

@@ -124,7 +124,7 @@ public final class Config {
             sources.eurekaLogin().ifPresent(variable -> {
                 throw new InvalidConfigException(
                         "environment variable " + variable
-                                + " sets a login of a Eureka server, but this node would ask for none; give it an access.file (see docs/security.md), or remove the variable");
+                                + " sets credentials of a Eureka server, but this node would ask for none; give it an access.file (see docs/security.md), or remove the variable");
             });
         }
         Exposure.requirePermitted(this, bindAddress());
@@ -141,7 +141,7 @@ public final class Config {
                 && !get(Keys.FALLBACK).of(Namespace.PUBLIC).isEmpty()) {
             throw new InvalidConfigException(named(Keys.FALLBACK)
                     + " gives public a fallback, and the Eureka servers of " + named(Keys.EUREKA_PEERS)
-                    + " would copy borrowed instances as their own; remove one of the two");
+                    + " would copy the instances of a fallback as their own; remove one of the two");
         }
         if (!get(Keys.PERSISTENT_APPLICATIONS).isEmpty()
                 && !get(Keys.PEERS).isEmpty()

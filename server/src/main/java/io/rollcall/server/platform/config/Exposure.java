@@ -16,7 +16,7 @@ public final class Exposure {
         if (config.get(Keys.ACCESS_FILE).isEmpty()) {
             gaps.add("anyone may change the registry (no access.file)");
         } else if (config.get(Keys.ACCESS_ANONYMOUS).equals("all")) {
-            gaps.add("clients without a login may do everything (access.anonymous: all)");
+            gaps.add("clients without credentials may do everything (access.anonymous: all)");
         }
         if (config.get(Keys.TLS_KEY_FILE).isEmpty()) {
             gaps.add("others in the network can read passwords and data (no tls.key-file)");

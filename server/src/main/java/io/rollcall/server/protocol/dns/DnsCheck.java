@@ -22,7 +22,7 @@ record DnsCheck(Config config) {
                     Finding.note("Many systems resolve names below .local by multicast, and never ask DNS for them."));
         }
         if (config.get(Keys.ACCESS_FILE).isPresent()) {
-            found.add(Finding.note("DNS has no login: clients in dns.allow see the addresses and ports of the"
+            found.add(Finding.note("DNS has no authentication: clients in dns.allow see the addresses and ports of the"
                     + " namespaces in dns.namespaces, by default public."));
         }
         int bytes = receiveBuffer();

@@ -104,7 +104,7 @@ public record BackupResource(
             // Only the audit log names the namespace, because the caller must not learn of it.
             throw new ProblemException(
                     ProblemCode.NOT_ALLOWED,
-                    "a backup contains all namespaces, and this login may not read all of them; use the role operate"
+                    "a backup contains all namespaces, and this account may not read all of them; use the role operate"
                             + " or read@*");
         }
         Identity identity = caller.identity();

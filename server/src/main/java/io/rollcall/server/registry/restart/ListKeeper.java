@@ -166,7 +166,7 @@ public final class ListKeeper {
                 });
                 return;
             } catch (ConcurrentModificationException dropped) {
-                log.debug("many records were removed while this node wrote its last list, so it writes the list again");
+                log.debug("many records were removed while this node saved its registry, so it saves the registry again");
             }
         }
     }

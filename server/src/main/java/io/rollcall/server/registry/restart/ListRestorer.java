@@ -52,14 +52,14 @@ public final class ListRestorer {
             file.requireWritable();
             wasComplete = file.isComplete();
             if (!wasComplete) {
-                log.info("the last list may lack instances, because the last run ended within proxies.restart-grace");
+                log.info("the saved registry may lack instances, because the last run ended within proxies.restart-grace");
             }
             RecordFormat.Commit commit = saved.commit().orElse(null);
             hasAll = commit != null
                     && isOfThisCluster(commit)
                     && list.load(commit.checkpoint(), saved::forEachKey, saved.downtime(), leastStay);
             if (hasAll) {
-                log.info("this node has loaded its last list {}", file.path());
+                log.info("this node has loaded its saved registry {}", file.path());
             } else if (peers.isEmpty() || (commit != null && ranAlone(commit))) {
                 importAll(saved, namespace -> false);
             } else {
@@ -100,7 +100,7 @@ public final class ListRestorer {
                 importAll(saved, isProvided);
             } else if (!isOfThisCluster) {
                 log.warn(
-                        "this node skips its last list {}, because the node had other peers then, and its new peers already have a registry; clients register again, but you must repeat drains and status overrides",
+                        "this node skips its saved registry {}, because the node had other peers then, and its new peers already have a registry; clients register again, but you must repeat drains and status overrides",
                         file.path());
             }
         } catch (IOException unusable) {
@@ -133,10 +133,10 @@ public final class ListRestorer {
                         ? "the heap is too small for all of it"
                         : "the node had other peers then")
                 .orElse("an earlier release wrote it");
-        log.info("this node takes only the listed instances from its last list {}, because {}", file.path(), why);
+        log.info("this node takes only the listed instances from its saved registry {}, because {}", file.path(), why);
         if (!hasAll) {
             log.warn(
-                    "the heap has no room for {} instances of the last list; raise -Xmx in ROLLCALL_JAVA_OPTS",
+                    "the heap has no room for {} instances of the saved registry; raise -Xmx in ROLLCALL_JAVA_OPTS",
                     leftOut);
         }
     }
@@ -146,7 +146,7 @@ public final class ListRestorer {
                 ? unusable.getMessage()
                 : "it cannot be read (" + unusable + ")";
         log.warn(
-                "this node ignores its last list {}, because {}; it copies from a peer, or clients register again",
+                "this node ignores its saved registry {}, because {}; it copies from a peer, or clients register again",
                 file.path(),
                 why);
     }

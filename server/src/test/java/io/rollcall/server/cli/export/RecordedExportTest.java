@@ -177,7 +177,7 @@ class RecordedExportTest {
                         node.url(),
                         "--to",
                         nacos.url().replace("ops:secret@", ""))
-                .expectFailure(2, "needs a login");
+                .expectFailure(2, "needs credentials");
     }
 
     @ParameterizedTest

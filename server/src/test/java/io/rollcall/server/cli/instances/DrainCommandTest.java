@@ -41,7 +41,7 @@ class DrainCommandTest {
             assertThat(run.out().lines())
                     .containsExactly(
                             "SHOP s-1 is out of service. Watchers that know of the drain: 0.",
-                            "Others ask from time to time. Wait another 70 s before you stop it.",
+                            "Other clients poll. Wait another 70 s before you stop it.",
                             "To put it back: rollcall undrain SHOP s-1");
             assertThat(run.expect(0).err()).contains("no healthy instance of SHOP is left", "rollcall maintenance on");
             assertThat(node.stored(key).status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE);

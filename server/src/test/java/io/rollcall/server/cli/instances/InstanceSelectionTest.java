@@ -82,7 +82,7 @@ class InstanceSelectionTest {
             assertThat(secured.get("/api/v1/instances?where=host=wbe-3", login)
                             .expect(200)
                             .text())
-                    .contains("no instance that this login may read")
+                    .contains("no instance that this account may read")
                     .doesNotContain("web-3");
             assertThat(secured.get("/api/v1/instances?app=" + hidden.app(), login)
                             .text())

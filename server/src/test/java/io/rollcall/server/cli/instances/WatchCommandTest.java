@@ -60,7 +60,7 @@ class WatchCommandTest {
                         .isEqualTo("{\"action\":\"DELETED\",\"app\":\"SHOP\",\"id\":\"s-1\"}");
             }
             CommandRun anonymous = CommandRun.of("watch", "--at", node.url()).expect(1);
-            assertThat(anonymous.err()).contains("this registry needs a login");
+            assertThat(anonymous.err()).contains("this registry needs credentials");
         }
     }
 }

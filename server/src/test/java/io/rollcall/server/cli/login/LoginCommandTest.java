@@ -71,7 +71,7 @@ class LoginCommandTest {
         assertThat(Files.getPosixFilePermissions(savedFile())).isEqualTo(PosixFilePermissions.fromString("rw-------"));
         run("ls", at.node.url() + "/ns/shop/eureka/").expect(0);
         RunningLogin.command(home, "diff", at.node.url(), at.node.url()).expect(0);
-        run("ls", "http://localhost:" + at.node.port()).expectFailure(1, "needs a login", "rollcall login");
+        run("ls", "http://localhost:" + at.node.port()).expectFailure(1, "needs credentials", "rollcall login");
         run("ls", "http://ops:wrong@127.0.0.1:" + at.node.port()).expectFailure(1, "not known");
     }
 

@@ -75,7 +75,7 @@ class RepeatedRequestTest {
                         "rollcall: odd",
                         "  0 s  waiting for caches (52 s left)",
                         " 10 s  waiting for caches (52 s left)",
-                        "rollcall: --wait has passed, and it is not safe to go on: waiting for caches. Repeat the command to wait longer");
+                        "rollcall: --wait has passed, and it is not safe to continue: waiting for caches. Repeat the command to wait longer");
     }
 
     @Test
@@ -113,7 +113,7 @@ class RepeatedRequestTest {
         secondsPerPause = 20;
         script(STARTING);
 
-        assertThat(run("off shop").expect(2).err()).contains("no node has answered in time");
+        assertThat(run("off shop").expect(2).err()).contains("no node has responded in time");
         assertThat(Duration.ofNanos(nanos.get())).hasMinutes(1);
     }
 

@@ -165,7 +165,7 @@ class NacosImportTest {
 
     @ParameterizedTest
     @CsvSource({
-        "'',          403, needs a login",
+        "'',          403, needs credentials",
         "ops:secret@, 403, does not accept this name and password",
         "ops:secret@, 500, as Nacos 3 does for a wrong password",
         "'',          404, is no Nacos server",

@@ -137,7 +137,7 @@ class RegisterCommandTest {
             CommandRun run = CommandRun.of(
                     "register", "shop", "--id", "s", "--port", port, "--at", idle.url(), "--", "sh", "-c", "exit 0");
 
-            run.expectFailure(2, "port " + port + " answers before the program", "--now");
+            run.expectFailure(2, "port " + port + " accepts connections before the program", "--now");
         }
     }
 

@@ -290,7 +290,7 @@ class NodeClientTest {
                     .expect(0);
             CommandRun.of("ls", "--at", url.replace("//", "//" + credentials + "@"))
                     .expect(0);
-            CommandRun.of("ls", "--at", url).expectFailure(1, "this registry needs a login", "--credentials-file");
+            CommandRun.of("ls", "--at", url).expectFailure(1, "this registry needs credentials", "--credentials-file");
             CommandRun.of("ls", "--at", url.replace("//", "//ops:no@")).expectFailure(1, "not known here");
         }
     }

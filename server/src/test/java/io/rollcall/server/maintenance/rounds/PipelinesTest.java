@@ -229,7 +229,7 @@ class PipelinesTest {
                 .node()) {
             post(secured, "ann", "on?host=web-1&expect=0").expect(429);
 
-            assertThat(post(secured, "ci", "on?host=web-1").expect(409).text()).contains("another login");
+            assertThat(post(secured, "ci", "on?host=web-1").expect(409).text()).contains("another account");
             post(secured, "ci", "off?host=web-1&force=true").expect(409);
             post(secured, "ci", "off?host=web-1&force=true&take-over=true").expect(200);
         }

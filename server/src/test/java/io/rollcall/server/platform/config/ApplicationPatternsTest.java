@@ -65,7 +65,7 @@ class ApplicationPatternsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "fallback-except|PROD/ORDERS-DB|Write the borrower before the slash",
+                "fallback-except|PROD/ORDERS-DB|Write the namespace that falls back before the slash",
                 "fallback-except|dev:ORDERS-DB|has a colon after a namespace",
                 "health.checks|DB,KAFKA: tcp|Give each name its own pattern",
                 "health.checks|PUBLIC/*: none; WEB-*: http; WEB-1: tcp|because 'WEB-*' is first",

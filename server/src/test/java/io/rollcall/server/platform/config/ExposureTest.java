@@ -38,7 +38,7 @@ class ExposureTest {
                 "bind=0.0.0.0 access.file=access|others in the network can read passwords and data (no tls.key-file);"
                         + " close this, or permit it with --insecure",
                 "bind=0.0.0.0 tls.key-file=key|anyone may change the registry (no access.file)",
-                "bind=0.0.0.0 access.anonymous=all" + SECURED + "|clients without a login may do everything",
+                "bind=0.0.0.0 access.anonymous=all" + SECURED + "|clients without credentials may do everything",
                 "bind=0.0.0.0 tls.required=false" + SECURED + "|clients may send passwords over plain HTTP",
                 "bind=0.0.0.0 raft.members=a@192.0.2.1:1,b@192.0.2.2:1" + SECURED + "|may write to the log"
             })

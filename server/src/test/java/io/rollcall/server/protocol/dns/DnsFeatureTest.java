@@ -177,7 +177,7 @@ class DnsFeatureTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "dns.bind=0.0.0.0        | DNS has no login",
+                "dns.bind=0.0.0.0        | DNS has no authentication",
                 "dns.allow=10.0.0.1/8    | write 10.0.0.0/8",
                 "dns.allow=loopback,     | dns.allow",
                 "dns.domain=a..b         | dns.domain",
@@ -207,7 +207,7 @@ class DnsFeatureTest {
                 "dns.bind=0.0.0.0 dns.allow=loopback       | PROBLEM | admits none",
                 "dns.allow=10.0.0.0/8                      | PROBLEM | only on loopback",
                 "dns.domain=rollcall.local                 | NOTE    | multicast",
-                "access.file=a                             | NOTE    | no login"
+                "access.file=a                             | NOTE    | no authentication"
             })
     void doctor_checks_who_may_ask(String settings, Finding.Result result, String words) {
         assertThat(new DnsFeature().examine(config(settings)))

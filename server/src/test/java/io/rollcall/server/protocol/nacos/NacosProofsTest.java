@@ -87,7 +87,7 @@ class NacosProofsTest {
             assertRefused(client.tryRegister("orders", 1, ""), 403, "not known");
             client.token = "";
             client.headers.put(Metadata.Key.of("X-Forwarded-For", Metadata.ASCII_STRING_MARSHALLER), "10.0.0.1");
-            assertRefused(client.tryRegister("orders", 1, ""), 403, "needs a login");
+            assertRefused(client.tryRegister("orders", 1, ""), 403, "needs credentials");
         }
         node.awaitConnections(0);
         assertThat(node.local.budget.used(Share.CONNECTIONS)).isEqualTo(before);
@@ -118,7 +118,7 @@ class NacosProofsTest {
     @Test
     void a_client_whose_ca_is_missing_is_asked_to_connect_again() throws IOException {
         try (GrpcClient client = connect(proofs.nodes.issue("orders"))) {
-            assertRefused(client.tryRegister("orders", 1, ""), 403, "needs a login");
+            assertRefused(client.tryRegister("orders", 1, ""), 403, "needs credentials");
             node.pass(5, client);
             client.next(MOVE);
         }

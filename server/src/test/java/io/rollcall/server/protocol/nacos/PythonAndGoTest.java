@@ -459,7 +459,7 @@ class PythonAndGoTest {
             b.connect(PYTHON);
             String on = "maintenance/on?wait=3s&delay=0s&take-last=true&app=";
             assertThat(post(on + "orders", "orders").toString()).contains("watchers to confirm");
-            assertThat(post(on + "pay", "pay").toString()).contains("safe to go on");
+            assertThat(post(on + "pay", "pay").toString()).contains("safe to continue");
         }
 
         @Test

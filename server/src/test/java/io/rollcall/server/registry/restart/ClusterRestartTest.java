@@ -195,7 +195,7 @@ class ClusterRestartTest {
             cluster.member("a").unset("peers");
 
             assertThat(listed(start("a"))).containsExactly("three UP");
-            assertThat(log.linesWith("skips its last list " + folder))
+            assertThat(log.linesWith("skips its saved registry " + folder))
                     .singleElement()
                     .asString()
                     .contains("had other peers");

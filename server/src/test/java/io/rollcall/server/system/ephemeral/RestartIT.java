@@ -49,7 +49,7 @@ class RestartIT {
             for (RollcallProcess node : List.of(cluster.a, cluster.b)) {
                 assertThat(node.json("/v1/health/service/fleet?passing")).hasSize(2);
             }
-            assertThat(cluster.c.output()).contains("ignores its last list", "because it is damaged");
+            assertThat(cluster.c.output()).contains("ignores its saved registry", "because it is damaged");
 
             assertThat(RUNS.renew(cluster.b)).isEqualTo(200);
             assertThat(DRAINED.register(cluster.b)).isEqualTo(204);

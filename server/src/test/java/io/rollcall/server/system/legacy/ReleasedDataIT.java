@@ -173,7 +173,7 @@ class ReleasedDataIT {
                                 name -> assertThat(rule.get(name)).as(name).isEqualTo(recorded.get(name))));
         Eventually.asserted(() -> assertThat(node.output())
                 .contains(
-                        "has loaded its last list",
+                        "has loaded its saved registry",
                         "does not resolve west.example; this node uses the saved address 127.0.0.1"));
     }
 

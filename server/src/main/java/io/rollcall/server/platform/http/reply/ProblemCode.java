@@ -24,7 +24,7 @@ public enum ProblemCode {
     NOT_ACCEPTABLE(406, "Not acceptable"),
     BODY_TOO_SLOW(408, "Body too slow"),
     WRONG_MODE(409, "Kept in the other mode"),
-    LAST_INSTANCE(409, "Last living instance"),
+    LAST_INSTANCE(409, "Last healthy instance"),
     NOT_RETIRED(409, "Not retired"),
     NO_MAINTENANCE(409, "No maintenance rule"),
     FOREIGN_RULE(409, "Rule of somebody else"),

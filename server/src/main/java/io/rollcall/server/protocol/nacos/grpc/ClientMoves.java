@@ -127,7 +127,7 @@ public final class ClientMoves {
     private void askAllOnce() {
         if (!hasAsked.getAndSet(true)) {
             List<GrpcSession> staying = sessions.staying();
-            log.info("asking {} Nacos clients to move, because this node is behind", staying.size());
+            log.info("asking {} Nacos clients to move, because this node is stale", staying.size());
             staying.forEach(this::ask);
         }
     }

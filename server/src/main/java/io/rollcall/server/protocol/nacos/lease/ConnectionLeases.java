@@ -143,8 +143,7 @@ public final class ConnectionLeases {
         if (recent > FAULT_CONNECTIONS && recent * 100 > (holders.get() + recent) * FAULT_PERCENT) {
             if (lastOfFault <= decided) {
                 log.warn(
-                        "many Nacos connections ended within {} s, probably by a network fault. Their instances stay"
-                                + " until their leases end",
+                        "many Nacos connections ended within {} s, probably by a network fault. Their instances stay until their leases expire",
                         FAULT_WINDOW.toSeconds());
             }
             lastOfFault = number;

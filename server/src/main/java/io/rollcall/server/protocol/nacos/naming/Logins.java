@@ -142,7 +142,7 @@ public final class Logins {
     private static String explain(Authentication.Refused why) {
         return switch (why) {
             case NOTHING_SENT ->
-                "this registry needs a login: set username and password in the client;"
+                "this registry needs credentials: set username and password in the client;"
                         + " Java's nacos-client sends them only from version 1.2 on";
             case UNKNOWN -> "the name and password are not known here, or the token has expired";
             case TOO_MANY_WRONG ->

@@ -153,7 +153,7 @@ public final class NacosHttp {
                     case 401, 403 ->
                         source.credentials().isPresent()
                                 ? "does not accept this name and password, or the user may not read the namespace"
-                                : "needs a login: put name and password into the URL, or into a --credentials-file";
+                                : "needs credentials: put name and password into the URL, or into a --credentials-file";
                     case 404 -> "is no Nacos server: give the address that Nacos clients use, with /nacos at its end";
                     case 410 ->
                         "has turned its HTTP API v1 off: set nacos.core.api.compatibility.client.enabled=true there";

@@ -190,7 +190,7 @@ public record NacosOpenApi(NacosHttp http, String namespace) {
         if (NacosHttp.isDenial(answer.status())) {
             throw new ServerReader.RefusedException(
                     answer.status(),
-                    "hides disabled instances from this login, and export must not overwrite one: log in as an administrator");
+                    "hides disabled instances from this account, and export must not overwrite one: log in as an administrator");
         }
         return answer;
     }

@@ -51,7 +51,7 @@ class AccessFilterTest {
                 assertThat(answer.header("WWW-Authenticate")).isEqualTo("Basic realm=\"rollcall\", charset=\"UTF-8\"");
                 assertThat(answer.header("Connection")).isEqualTo("close");
                 assertThat(answer.detail())
-                        .isEqualTo("this registry needs a login: put NAME:PASSWORD@ before the host in its URL");
+                        .isEqualTo("this registry needs credentials: put NAME:PASSWORD@ before the host in its URL");
                 assertThat(connection.rest()).isEmpty();
             }
             assertThat(node.put(RENEWAL, "Authorization", AccessList.basic("orders", "old"))
@@ -265,7 +265,7 @@ class AccessFilterTest {
         assertThat(audit.lines())
                 .containsExactly(
                         "INFO PUT /eureka/apps/ORDERS/o-1/status?value=DOWN by 'ops' at 127.0.0.1: answered 200",
-                        "WARN refused GET /eureka/apps from an anonymous client at 127.0.0.1 with 401: this registry needs a login: put"
+                        "WARN refused GET /eureka/apps from an anonymous client at 127.0.0.1 with 401: this registry needs credentials: put"
                                 + " NAME:PASSWORD@ before the host in its URL",
                         "WARN refused PUT /eureka/apps/C%0AART/x from 'orders' at 127.0.0.1 with 403: 'orders' may write"
                                 + " ORDERS, not C?ART",

@@ -107,7 +107,7 @@ class NginxTest {
                             CommandRun.of("diff", url, url, "--trusted-file", trusted)
                                     .err()))
                     .allSatisfy(message ->
-                            assertThat(message).contains("needs a login").doesNotContain("http://"));
+                            assertThat(message).contains("needs credentials").doesNotContain("http://"));
         }
     }
 }
