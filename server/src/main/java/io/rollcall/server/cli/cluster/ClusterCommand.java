@@ -26,8 +26,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "cluster",
         aliases = "status",
-        description =
-                "Shows the nodes, links and problems as one node sees them. Use --at for another node's view.")
+        description = "Shows the nodes, links and problems as one node sees them. Use --at for another node's view.")
 public final class ClusterCommand extends NodeCommand {
     @Override
     public int run(Console console) {

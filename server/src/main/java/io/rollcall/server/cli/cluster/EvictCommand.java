@@ -20,11 +20,15 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-@Command(name = "evict", description = {"Removes the held instances at all nodes.",
-"An instance that still runs registers again, which ends its drain. The instances of a silent or dead"
-+ " node are hidden until it returns, which needs --all-namespaces if other namespaces are affected.",
-"If instances stay held, name their node with --at, repeat the command after one lease, or deregister"
-+ " them. A node reports at most about 20,000 held instances to its peers."})
+@Command(
+        name = "evict",
+        description = {
+            "Removes the held instances at all nodes.",
+            "An instance that still runs registers again, which ends its drain. The instances of a silent or dead"
+                    + " node are hidden until it returns, which needs --all-namespaces if other namespaces are affected.",
+            "If instances stay held, name their node with --at, repeat the command after one lease, or deregister"
+                    + " them. A node reports at most about 20,000 held instances to its peers."
+        })
 public final class EvictCommand extends NodeCommand {
     private static final int SOME_REMAIN = 3;
 
@@ -43,8 +47,11 @@ public final class EvictCommand extends NodeCommand {
     @Option(names = "--dry-run", description = "Shows the held instances, and removes none.")
     private boolean isDryRun;
 
-    @Option(names = "--take-last", description = "Confirms that an application or a virtual address may lose its last instances. Without it, the "
-+ "command asks at a terminal, and fails in a script.")
+    @Option(
+            names = "--take-last",
+            description =
+                    "Confirms that an application or a virtual address may lose its last instances. Without it, the "
+                            + "command asks at a terminal, and fails in a script.")
     private boolean takesLast;
 
     @Spec
@@ -180,9 +187,11 @@ public final class EvictCommand extends NodeCommand {
         }
         preview.applications().stream()
                 .filter(app -> app.losesLast() && app.living() > 0 && preview.silentNodes() == SilentNodes.INCLUDED)
-                .forEach(app -> console.err()
-                        .println("rollcall: all healthy instances of " + name(app)
-                                + " are at a silent or stopped node, so they are removed too when their leases expire"));
+                .forEach(
+                        app -> console.err()
+                                .println(
+                                        "rollcall: all healthy instances of " + name(app)
+                                                + " are at a silent or stopped node, so they are removed too when their leases expire"));
         String advice =
                 switch (preview.silentNodes()) {
                     case NONE, INCLUDED -> "";

@@ -46,7 +46,7 @@ public final class RaftCommand {
             name = "status",
             description =
                     "Shows each member's role, reachability and lag. The lag counts the committed log entries that it has"
-+ " not applied. In a pipe, the output is JSON.")
+                            + " not applied. In a pipe, the output is JSON.")
     static final class Status extends NodeCommand {
         @Override
         public int run(Console console) {

@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
         exitCodeList = {"0:done", "1:not confirmed, so nothing was changed", "2:the data cannot be recovered"},
         description =
                 "Creates a new group from the data of a stopped node. Use it only if a majority of the members is "
-+ "permanently lost. Writes that only those members had are lost too.")
+                        + "permanently lost. Writes that only those members had are lost too.")
 final class RecoverCommand implements Subcommand {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
@@ -42,8 +42,9 @@ final class RecoverCommand implements Subcommand {
     @Parameters(
             arity = "1..*",
             paramLabel = "DIR",
-            description = "The directory in data-dir that has the node's name. Copies from other members may follow, and the "
-+ "newest entries are kept.")
+            description =
+                    "The directory in data-dir that has the node's name. Copies from other members may follow, and the "
+                            + "newest entries are kept.")
     private List<Path> directories = new ArrayList<>();
 
     @Option(
@@ -57,7 +58,7 @@ final class RecoverCommand implements Subcommand {
             paramLabel = "LIST",
             description =
                     "Comma-separated nodes, as name@host:port, that the new group adds once they run without old data. "
-+ "Default: none, so use rollcall raft add.")
+                            + "Default: none, so use rollcall raft add.")
     private String typedMembers = "";
 
     @Option(names = "--yes", description = "Does not ask for a confirmation.")
@@ -138,7 +139,8 @@ final class RecoverCommand implements Subcommand {
     }
 
     private static boolean isConfirmed(Console console) {
-        console.out().print("Recover only one member, and only if the others are lost for good. Type yes to continue: ");
+        console.out()
+                .print("Recover only one member, and only if the others are lost for good. Type yes to continue: ");
         console.out().flush();
         return PasswordPrompt.firstLine(System.in).strip().equalsIgnoreCase("yes");
     }

@@ -14,8 +14,7 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "retire",
-        description =
-                "Ends the outage and the alerts of an application that is no longer needed. Removes no instance.")
+        description = "Ends the outage and the alerts of an application that is no longer needed. Removes no instance.")
 public final class RetireCommand extends NodeCommand {
     private static final int UNCONFIRMED = 3;
 

@@ -37,9 +37,7 @@ import picocli.CommandLine.Spec;
  * Restores the persistent entries in a file. Checks the whole file before the first change, and reads it again to send
  * the entries, so that a large one takes little memory.
  */
-@Command(
-        name = "restore",
-        description = "Restores the entries in a file. Other entries do not change.")
+@Command(name = "restore", description = "Restores the entries in a file. Other entries do not change.")
 final class SnapshotRestore extends NodeCommand {
     private static final int MAX_NAMES = 20;
     private static final double MIB = 1 << 20;
@@ -50,9 +48,7 @@ final class SnapshotRestore extends NodeCommand {
     @Option(names = "--dry-run", description = "Shows what would change, and changes nothing.")
     private boolean dryRun;
 
-    @Option(
-            names = "--missing-only",
-            description = "Adds the missing entries, and does not overwrite changed ones.")
+    @Option(names = "--missing-only", description = "Adds the missing entries, and does not overwrite changed ones.")
     private boolean missingOnly;
 
     @Spec

@@ -31,9 +31,7 @@ final class SnapshotSave extends NodeCommand {
     @Option(names = "--force", description = "Replaces FILE if it exists.")
     private boolean force;
 
-    @Option(
-            names = "--stale",
-            description = "Saves this node's entries even without a leader, when they may be stale.")
+    @Option(names = "--stale", description = "Saves this node's entries even without a leader, when they may be stale.")
     private boolean stale;
 
     @Spec

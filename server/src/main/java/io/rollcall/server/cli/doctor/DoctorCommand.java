@@ -40,11 +40,16 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "doctor",
-        exitCodeList = {"0:no problem", "1:a problem was found; notes do not count", "2:the checks could not run, or an argument is wrong"},
-        description =
-                {"Diagnoses a node or a cluster, and prints the setting to change.",
-"With the options of rollcall serve, it checks files, ports, certificates, memory and peers. With "
-+ "--at, it compares the clocks, settings, accounts and instances of running nodes. It changes nothing."})
+        exitCodeList = {
+            "0:no problem",
+            "1:a problem was found; notes do not count",
+            "2:the checks could not run, or an argument is wrong"
+        },
+        description = {
+            "Diagnoses a node or a cluster, and prints the setting to change.",
+            "With the options of rollcall serve, it checks files, ports, certificates, memory and peers. With "
+                    + "--at, it compares the clocks, settings, accounts and instances of running nodes. It changes nothing."
+        })
 public final class DoctorCommand extends SettingsCommand {
     private static final int PROBLEMS = 1;
 

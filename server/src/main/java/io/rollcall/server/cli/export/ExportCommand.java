@@ -71,8 +71,9 @@ public final class ExportCommand implements Subcommand {
 
     @Option(
             names = "--follow",
-            description = "Runs until it is stopped. Nacos then removes its ephemeral copies. All copies are ephemeral if the "
-+ "account may not write persistent ones.")
+            description =
+                    "Runs until it is stopped. Nacos then removes its ephemeral copies. All copies are ephemeral if the "
+                            + "account may not write persistent ones.")
     private boolean follows;
 
     @Option(
@@ -91,7 +92,10 @@ public final class ExportCommand implements Subcommand {
             description = "The Nacos groups to export. Default: all.")
     private List<String> groups = new ArrayList<>();
 
-    @Option(names = "--rate", paramLabel = "N", description = "Maximum number of requests to Nacos per second. Default: 200.")
+    @Option(
+            names = "--rate",
+            paramLabel = "N",
+            description = "Maximum number of requests to Nacos per second. Default: 200.")
     private int rate = 200;
 
     private Duration within = Duration.ofSeconds(10);

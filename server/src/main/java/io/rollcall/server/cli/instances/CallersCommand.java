@@ -18,10 +18,11 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "callers",
-        description =
-                {"Lists the callers of an application, and the applications that it calls.",
-"A caller is a client that watches the application, or has read it in the last five minutes. Clients "
-+ "of the native API count only if they watch. Needs the role operate."})
+        description = {
+            "Lists the callers of an application, and the applications that it calls.",
+            "A caller is a client that watches the application, or has read it in the last five minutes. Clients "
+                    + "of the native API count only if they watch. Needs the role operate."
+        })
 public final class CallersCommand extends NodeCommand {
     @Parameters(paramLabel = "APP", description = "The application.")
     private String app = "";

@@ -10,10 +10,8 @@ record DeploymentWarnings(Console console) {
     void ifNoneLives(NodeClient node, String app) {
         node.findDetail(NodeClient.path("applications", app, "verdict"), VerdictDocument.class)
                 .filter(verdict -> verdict.up() == 0)
-                .ifPresent(
-                        verdict -> console.warn(
-                                "no healthy instance of " + app
-                                        + " is left; for deployments, use rollcall maintenance on, which protects the last one"));
+                .ifPresent(verdict -> console.warn("no healthy instance of " + app
+                        + " is left; for deployments, use rollcall maintenance on, which protects the last one"));
     }
 
     void notInService(String what) {

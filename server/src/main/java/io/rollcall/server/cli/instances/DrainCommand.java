@@ -13,21 +13,19 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "drain",
-        description =
-                {"Takes an instance out of service, and waits until all watchers have the change.",
-"Before you stop the instance, wait for the printed time, which covers callers that poll. After a "
-+ "timeout, the instance stays drained. For deployments, use maintenance on. For a host, use "
-+ "maintenance on --host."})
+        description = {
+            "Takes an instance out of service, and waits until all watchers have the change.",
+            "Before you stop the instance, wait for the printed time, which covers callers that poll. After a "
+                    + "timeout, the instance stays drained. For deployments, use maintenance on. For a host, use "
+                    + "maintenance on --host."
+        })
 public final class DrainCommand extends InstanceCommand {
     /** Longest wait of one request at the node. It leaves room below the time-out of the request. */
     private static final long MAX_REQUEST_SECONDS = 16;
 
     private Duration wait = Duration.ofSeconds(30);
 
-    @Option(
-            names = "--wait",
-            paramLabel = "TIME",
-            description = "How long to wait for the watchers. Default: 30s.")
+    @Option(names = "--wait", paramLabel = "TIME", description = "How long to wait for the watchers. Default: 30s.")
     void setWait(String typed) {
         wait = OptionValue.duration("wait", typed, "1s", "10m");
     }

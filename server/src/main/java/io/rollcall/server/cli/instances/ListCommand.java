@@ -40,9 +40,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "ls",
         aliases = "list",
-        description = {"Lists all applications, or the instances of an application, a host or a zone.",
-"The column RENEWED has the time since the last heartbeat, the node that receives the heartbeats, or "
-+ "the instance's state. The exit code is 1 if no instance matches."})
+        description = {
+            "Lists all applications, or the instances of an application, a host or a zone.",
+            "The column RENEWED has the time since the last heartbeat, the node that receives the heartbeats, or "
+                    + "the instance's state. The exit code is 1 if no instance matches."
+        })
 public final class ListCommand extends NodeCommand {
     @Parameters(
             index = "0",
@@ -56,8 +58,9 @@ public final class ListCommand extends NodeCommand {
 
     @Option(
             names = "--verdicts",
-            description = "Adds the column VERDICT and the applications without instances, also in a pipe. Otherwise a pipe "
-+ "gets only warnings, on standard error.")
+            description =
+                    "Adds the column VERDICT and the applications without instances, also in a pipe. Otherwise a pipe "
+                            + "gets only warnings, on standard error.")
     private boolean wantsVerdicts;
 
     @Override

@@ -9,9 +9,7 @@ import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-@Command(
-        name = "override",
-        description = "Overrides the status that an instance reports, or removes the override.")
+@Command(name = "override", description = "Overrides the status that an instance reports, or removes the override.")
 public final class OverrideCommand extends InstanceCommand {
     private static final String NONE = "NONE";
 

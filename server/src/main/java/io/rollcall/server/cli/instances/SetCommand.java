@@ -39,13 +39,19 @@ public final class SetCommand extends NodeCommand {
     @Option(names = "--all", description = "Changes all registered instances of the application.")
     private boolean all;
 
-    @Option(names = "--weight", paramLabel = "NUMBER", description = "From 0 to 10000; none restores the registered weight.")
+    @Option(
+            names = "--weight",
+            paramLabel = "NUMBER",
+            description = "From 0 to 10000; none restores the registered weight.")
     private @Nullable String weight;
 
     @Option(names = "--metadata", paramLabel = "KEY=VALUE", description = "Sets a metadata entry. Repeatable.")
     private List<String> metadata = new ArrayList<>();
 
-    @Option(names = "--unset", paramLabel = "KEY", description = "Removes a value of --metadata, but never registered metadata. Repeatable.")
+    @Option(
+            names = "--unset",
+            paramLabel = "KEY",
+            description = "Removes a value of --metadata, but never registered metadata. Repeatable.")
     private List<String> unset = new ArrayList<>();
 
     @Override

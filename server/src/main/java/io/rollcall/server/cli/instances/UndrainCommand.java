@@ -11,10 +11,11 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "undrain",
-        description =
-                {"Ends the drain of an instance.",
-"The instance gets the status that it reports. A standby gets its override up again, unless the node "
-+ "has restarted. For a host, use maintenance off --host."})
+        description = {
+            "Ends the drain of an instance.",
+            "The instance gets the status that it reports. A standby gets its override up again, unless the node "
+                    + "has restarted. For a host, use maintenance off --host."
+        })
 public final class UndrainCommand extends InstanceCommand {
     @Override
     public int run(Console console) {

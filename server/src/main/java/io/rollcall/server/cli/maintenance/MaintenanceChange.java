@@ -32,7 +32,7 @@ abstract class MaintenanceChange extends NodeCommand {
             paramLabel = "TEXT",
             description =
                     "Why the instances are out of service, in up to 200 characters that all readers see. An existing rule"
-+ " must have the same reason.")
+                            + " must have the same reason.")
     @Nullable
     String reason;
 

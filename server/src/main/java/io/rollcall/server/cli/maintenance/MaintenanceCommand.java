@@ -8,7 +8,7 @@ import picocli.CommandLine.Spec;
         name = "maintenance",
         description =
                 "Takes instances out of service for a deployment or a reboot, and puts them back. The exit code 0 "
-+ "means that it is safe to continue.",
+                        + "means that it is safe to continue.",
         subcommands = {MaintenanceOn.class, MaintenanceOff.class, MaintenanceList.class})
 public final class MaintenanceCommand {
     @Spec

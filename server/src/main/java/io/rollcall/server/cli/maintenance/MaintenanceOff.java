@@ -34,7 +34,7 @@ final class MaintenanceOff extends MaintenanceChange {
             paramLabel = "TIME",
             description =
                     "How long the same processes must stay UP. Unless it is 0s, each must then pass a probe or send a "
-+ "heartbeat. Default: 10s, or 0s with --no-restart.")
+                            + "heartbeat. Default: 10s, or 0s with --no-restart.")
     void setStable(String typed) {
         stable = OptionValue.duration("stable", typed, "0s", "1h");
     }

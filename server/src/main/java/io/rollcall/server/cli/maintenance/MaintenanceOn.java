@@ -13,14 +13,14 @@ import picocli.CommandLine.Option;
         name = "on",
         description =
                 "Takes the matching instances out of service, and waits until they receive no traffic. The rule also "
-+ "covers later instances, and survives restarts.")
+                        + "covers later instances, and survives restarts.")
 final class MaintenanceOn extends MaintenanceChange {
     @Option(
             names = "--expect",
             paramLabel = "N",
             description =
                     "Announces N instances of APP, for which maintenance off waits. They need not run yet. 0 permits a "
-+ "rule that matches nothing, also without APP.")
+                            + "rule that matches nothing, also without APP.")
     private @Nullable Integer expected;
 
     @Option(
@@ -35,8 +35,12 @@ final class MaintenanceOn extends MaintenanceChange {
         super("on");
     }
 
-    @Option(names = "--for", paramLabel = "TIME", description = "Ends the rule after this time, such as 2h, without checking the instances. Use it with an IP address"
-+ " that another machine may get later.")
+    @Option(
+            names = "--for",
+            paramLabel = "TIME",
+            description =
+                    "Ends the rule after this time, such as 2h, without checking the instances. Use it with an IP address"
+                            + " that another machine may get later.")
     void setLength(String typed) {
         length = OptionValue.duration("for", typed, "1s", "365d");
     }

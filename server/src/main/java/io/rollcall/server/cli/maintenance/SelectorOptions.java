@@ -29,7 +29,10 @@ final class SelectorOptions {
     @Option(names = "--zone", paramLabel = "ZONE", description = "Selects by zone.")
     private @Nullable String zone;
 
-    @Option(names = "--where", paramLabel = "KEY=VALUE", description = "Selects by registered metadata, and ignores the values of rollcall set. Repeatable.")
+    @Option(
+            names = "--where",
+            paramLabel = "KEY=VALUE",
+            description = "Selects by registered metadata, and ignores the values of rollcall set. Repeatable.")
     private List<String> where = new ArrayList<>();
 
     @Option(names = "--all-namespaces", description = "Selects in all namespaces. Not with APP.")

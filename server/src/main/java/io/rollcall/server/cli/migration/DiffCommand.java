@@ -23,12 +23,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "diff",
         exitCodeList = {"0:the registries are equal", "1:the registries differ", "2:a registry cannot be read"},
-        description =
-                "Compares two registries. Each may be a Rollcall node, a Eureka server or a Nacos server.")
+        description = "Compares two registries. Each may be a Rollcall node, a Eureka server or a Nacos server.")
 public final class DiffCommand implements Subcommand {
     private static final int DIFFERENT = 1;
     private static final Duration WATCH_INTERVAL = Duration.ofSeconds(1);
-    private static final String URL = "URL of a registry, with credentials as in https://name:password@host/. The URL of a Nacos server ends with /nacos.";
+    private static final String URL =
+            "URL of a registry, with credentials as in https://name:password@host/. The URL of a Nacos server ends with /nacos.";
 
     @Parameters(index = "0", paramLabel = "FIRST", description = URL)
     private String firstUrl = "";
@@ -42,7 +42,9 @@ public final class DiffCommand implements Subcommand {
             description = "Replaces --credentials-file for FIRST.")
     private @Nullable Path firstCredentials;
 
-    @Option(names = "--watch", description = "Compares every second, until the registries have been equal for the time in --for.")
+    @Option(
+            names = "--watch",
+            description = "Compares every second, until the registries have been equal for the time in --for.")
     private boolean watches;
 
     @Option(

@@ -25,8 +25,7 @@ import picocli.CommandLine.Option;
             "1:the instances that the output names were not or cannot be copied",
             "2:a registry cannot be read, or stopped responding"
         },
-        description =
-                "Copies the instances of another registry: a Rollcall node, a Eureka server or a Nacos server.")
+        description = "Copies the instances of another registry: a Rollcall node, a Eureka server or a Nacos server.")
 public final class ImportCommand implements Subcommand {
     @Option(
             names = "--from",

@@ -38,11 +38,12 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "register",
-        description =
-                {"Registers an instance, and sends its heartbeats until you stop the command.",
-"With -- COMMAND, it starts the program even if no node responds, and registers it once its port "
-+ "accepts connections. On SIGTERM, SIGINT or SIGHUP, it deregisters and then stops the program. It "
-+ "returns the program's exit code."})
+        description = {
+            "Registers an instance, and sends its heartbeats until you stop the command.",
+            "With -- COMMAND, it starts the program even if no node responds, and registers it once its port "
+                    + "accepts connections. On SIGTERM, SIGINT or SIGHUP, it deregisters and then stops the program. It "
+                    + "returns the program's exit code."
+        })
 public final class RegisterCommand implements Subcommand {
     /** A node's first persistent write waits up to 30 s for the Raft engine. */
     private static final Duration TIMEOUT_OF_ENTRY = Duration.ofMinutes(1);
@@ -66,23 +67,24 @@ public final class RegisterCommand implements Subcommand {
     @Option(
             names = "--host",
             paramLabel = "HOST",
-            description = "The host at which callers reach the instance. Default: the address from which this machine calls the node.")
+            description =
+                    "The host at which callers reach the instance. Default: the address from which this machine calls the node.")
     private @Nullable String host;
 
     @Option(
             names = "--ip",
             paramLabel = "ADDRESS",
-            description = "The instance's IP address, for a host name that this machine cannot resolve. Default: that of the "
-+ "host; a persistent entry keeps the name.")
+            description =
+                    "The instance's IP address, for a host name that this machine cannot resolve. Default: that of the "
+                            + "host; a persistent entry keeps the name.")
     private @Nullable String ip;
 
-    @Option(
-            names = "--metadata",
-            paramLabel = "KEY=VALUE",
-            description = "A metadata entry. Repeatable.")
+    @Option(names = "--metadata", paramLabel = "KEY=VALUE", description = "A metadata entry. Repeatable.")
     private List<String> entries = new ArrayList<>();
 
-    @Option(names = "--now", description = "Registers at once, and starts the program even if its port is already in use.")
+    @Option(
+            names = "--now",
+            description = "Registers at once, and starts the program even if its port is already in use.")
     private boolean now;
 
     @Option(

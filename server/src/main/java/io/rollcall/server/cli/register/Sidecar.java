@@ -44,8 +44,9 @@ final class Sidecar {
     /** Runs a program with the streams of this process, and returns its exit code. */
     int run(List<String> command, boolean awaitsPort, PortProbe port) {
         if (awaitsPort && port.answers()) {
-            throw new CommandFailedException("port " + port.port()
-                    + " accepts connections before the program has started: stop the process that uses it, or register with --now");
+            throw new CommandFailedException(
+                    "port " + port.port()
+                            + " accepts connections before the program has started: stop the process that uses it, or register with --now");
         }
         Process program = start(command);
         NodeProcess.exitWith(() -> {

@@ -22,8 +22,7 @@ public final class AccessOptions {
     @Option(
             names = "--trusted-file",
             paramLabel = "FILE",
-            description =
-                    "CA certificate (PEM) for https URLs. Default: ROLLCALL_TRUSTED_FILE, or Java's trust store.")
+            description = "CA certificate (PEM) for https URLs. Default: ROLLCALL_TRUSTED_FILE, or Java's trust store.")
     private @Nullable String trustedFile;
 
     @Option(

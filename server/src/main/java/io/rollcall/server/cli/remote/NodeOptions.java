@@ -20,9 +20,8 @@ public final class NodeOptions {
     @Option(
             names = "--at",
             paramLabel = "URL",
-            description =
-                    "Comma-separated nodes. The command uses the first that responds.%nDefault: ROLLCALL_AT, or "
-                            + NodeClient.LOCAL_NODE)
+            description = "Comma-separated nodes. The command uses the first that responds.%nDefault: ROLLCALL_AT, or "
+                    + NodeClient.LOCAL_NODE)
     private @Nullable String urls;
 
     @Mixin

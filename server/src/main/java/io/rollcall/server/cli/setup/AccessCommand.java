@@ -93,8 +93,9 @@ public final class AccessCommand {
         @Parameters(
                 index = "1",
                 paramLabel = "ROLE",
-                description = "read, register=APPLICATIONS, operate, eureka or admin. APPLICATIONS is a comma-separated list, in "
-+ "which * is a wildcard.")
+                description =
+                        "read, register=APPLICATIONS, operate, eureka or admin. APPLICATIONS is a comma-separated list, in "
+                                + "which * is a wildcard.")
         private String role = "";
 
         @Option(

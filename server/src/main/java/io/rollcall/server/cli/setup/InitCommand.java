@@ -15,15 +15,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(
-        name = "init",
-        description = "Generates certificates, secrets and settings for one node or a cluster.")
+@Command(name = "init", description = "Generates certificates, secrets and settings for one node or a cluster.")
 public final class InitCommand implements Subcommand {
     @Parameters(
             arity = "0..*",
             paramLabel = "NODE=HOST",
-            description = "A node's name, and its comma-separated host names and IP addresses. HOST:PORT sets its port. Other "
-+ "nodes use the first host.")
+            description =
+                    "A node's name, and its comma-separated host names and IP addresses. HOST:PORT sets its port. Other "
+                            + "nodes use the first host.")
     private List<String> nodes = new ArrayList<>();
 
     @Option(names = "--folder", paramLabel = "DIR", description = "The directory to create. Default: secured.")

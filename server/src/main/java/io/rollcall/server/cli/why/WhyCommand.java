@@ -23,10 +23,11 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "why",
-        description =
-                {"Explains whether an instance receives traffic, and what happened to it.",
-"Without ID, shows the application's verdict, lost instances and callers. It queries every node of "
-+ "--at, because each knows only a part. With ID, the exit code is 1 if no node lists the instance."})
+        description = {
+            "Explains whether an instance receives traffic, and what happened to it.",
+            "Without ID, shows the application's verdict, lost instances and callers. It queries every node of "
+                    + "--at, because each knows only a part. With ID, the exit code is 1 if no node lists the instance."
+        })
 public final class WhyCommand extends NodeCommand {
     /** The answer for an instance or an application. */
     interface Report {

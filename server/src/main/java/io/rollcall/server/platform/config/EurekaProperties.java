@@ -42,7 +42,9 @@ final class EurekaProperties {
             new Row("eurekaserverremoteregionappwhitelist.*", "a remote shows all applications of its namespace"),
             new Row("eurekaserver.*remoteregion.*", "it is not needed: see remotes"),
             new Row("eurekaserver.*responsecache.*", "it is not needed: an answer always has the node's latest write"),
-            new Row("eurekaserverevictioninterval.*", "it is not needed: an instance is removed when its lease expires"),
+            new Row(
+                    "eurekaserverevictioninterval.*",
+                    "it is not needed: an instance is removed when its lease expires"),
             new Row(
                     "eurekaserver(renewal.*threshold.*|expectedclientrenewal.*)",
                     "it is not needed: self-preservation counts evictions, not heartbeats"),

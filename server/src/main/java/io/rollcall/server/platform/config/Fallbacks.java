@@ -178,7 +178,8 @@ public final class Fallbacks {
             boolean borrows = !of(new Namespace(start)).isEmpty();
             String quoted = "the pattern '" + Excerpt.of(pattern, 80) + "' ";
             if (pattern.contains("/") && !borrows) {
-                mistakes.add(quoted + "names a namespace without a fallback. Write the namespace that falls back before the slash");
+                mistakes.add(quoted
+                        + "names a namespace without a fallback. Write the namespace that falls back before the slash");
             } else if (!pattern.contains("/") && namedBorrowers().anyMatch(new Namespace(start)::equals)) {
                 mistakes.add(quoted + "has a colon after a namespace. Write NAMESPACE/APP");
             }

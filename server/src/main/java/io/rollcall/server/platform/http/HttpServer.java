@@ -157,7 +157,8 @@ public final class HttpServer implements AutoCloseable {
     /** Corrects the spelling of a path, and removes its prefixes. The context path stays if it is part of a route. */
     private static Consumer<HttpRequestPacket> plainPaths(RouteTable routes, String prefix) {
         if (!prefix.isEmpty() && routes.knows(prefix.getBytes(StandardCharsets.US_ASCII), 0, prefix.length())) {
-            log.warn("http.context-path: {} is the path of a route, so the web UI is only at /; choose another", prefix);
+            log.warn(
+                    "http.context-path: {} is the path of a route, so the web UI is only at /; choose another", prefix);
         }
         PathSpelling spelling = new PathSpelling(routes.leadingSegments());
         ContextPath context = new ContextPath(prefix);

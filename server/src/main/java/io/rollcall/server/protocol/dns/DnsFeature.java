@@ -144,8 +144,9 @@ public record DnsFeature() implements Feature {
 
         if (!address(config).isLoopbackAddress()
                 && config.setting(ALLOW).source().equals("default")) {
-            throw new InvalidConfigException(given(config, BIND) + " can be reached by others, and DNS has no authentication;"
-                    + " name the networks that may ask, such as --dns.allow loopback,10.0.0.0/8");
+            throw new InvalidConfigException(
+                    given(config, BIND) + " can be reached by others, and DNS has no authentication;"
+                            + " name the networks that may ask, such as --dns.allow loopback,10.0.0.0/8");
         }
         if (config.get(TTL).toMillisPart() != 0) {
             throw new InvalidConfigException(

@@ -57,7 +57,8 @@ final class Membership implements Feature.Part, Peers {
     private static final Logger log = LoggerFactory.getLogger(Membership.class);
 
     /** What becomes of writes that only this node had when it stopped. */
-    private static final String REPAIR = "clients register again at their next heartbeat, and deregistered instances expire";
+    private static final String REPAIR =
+            "clients register again at their next heartbeat, and deregistered instances expire";
 
     /** A waiting write takes about 200 bytes, so the lane of a slow peer takes at most a fortieth of the heap. */
     private static final int HEAP_BYTES_PER_OUTBOX_WRITE = 8_192;

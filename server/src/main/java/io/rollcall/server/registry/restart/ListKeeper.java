@@ -166,7 +166,8 @@ public final class ListKeeper {
                 });
                 return;
             } catch (ConcurrentModificationException dropped) {
-                log.debug("many records were removed while this node saved its registry, so it saves the registry again");
+                log.debug(
+                        "many records were removed while this node saved its registry, so it saves the registry again");
             }
         }
     }

@@ -52,7 +52,8 @@ public final class ListRestorer {
             file.requireWritable();
             wasComplete = file.isComplete();
             if (!wasComplete) {
-                log.info("the saved registry may lack instances, because the last run ended within proxies.restart-grace");
+                log.info(
+                        "the saved registry may lack instances, because the last run ended within proxies.restart-grace");
             }
             RecordFormat.Commit commit = saved.commit().orElse(null);
             hasAll = commit != null

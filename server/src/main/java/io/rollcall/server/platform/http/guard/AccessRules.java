@@ -61,7 +61,8 @@ final class AccessRules {
         return switch ((Authentication.Refused) why) {
             case NOTHING_SENT ->
                 new Problem(
-                        ProblemCode.CREDENTIALS_NEEDED, "this registry needs credentials: " + howToLogIn(route, request));
+                        ProblemCode.CREDENTIALS_NEEDED,
+                        "this registry needs credentials: " + howToLogIn(route, request));
             case UNKNOWN -> new Problem(ProblemCode.UNKNOWN_CREDENTIALS, "this name and password are not known here");
             case TOO_MANY_WRONG ->
                 new Problem(
