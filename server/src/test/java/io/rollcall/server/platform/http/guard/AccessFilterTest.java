@@ -337,7 +337,7 @@ class AccessFilterTest {
                             send(node, "GET", "/api/v1/cluster", "page").json().path("warnings"))
                     .singleElement()
                     .asString()
-                    .contains("access.file: " + list.path() + ", line 2: this version was refused")
+                    .contains("access.file: " + list.path() + ", line 2: this version was rejected")
                     .doesNotContain("my-password"));
             assertThat(send(node, "GET", "/metrics", "page").text()).contains("\nregistry_access_file_error 1");
 
