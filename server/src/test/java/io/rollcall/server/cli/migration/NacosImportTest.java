@@ -95,7 +95,7 @@ class NacosImportTest {
                     .contains(
                             "Each ephemeral one lives for one lease now, 90 s, unless its client comes to this registry.");
             assertThat(CommandRun.at(node, "get", "shop", "10.0.0.1:80").out())
-                    .contains("v=7", "nacos.weight=2.0", "ends in");
+                    .contains("v=7", "nacos.weight=2.0", "expires in");
             assertThat(CommandRun.at(node, "ls", "PAY@@db").out()).containsPattern("10.0.0.2:5432:east .* persistent");
             assertThat(again.out()).contains("0 instances came over, 2 were there alike");
             assertThat(after.code()).as(after.out()).isZero();
