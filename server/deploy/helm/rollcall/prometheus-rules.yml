@@ -28,7 +28,7 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.application }} in {{ $labels.registry_namespace }} has no living instance"
+          summary: "{{ $labels.application }} in {{ $labels.registry_namespace }} has no healthy instance"
           description: >-
             If it need not run, use "rollcall retire". The settings outages.required and outages.optional say which
             applications must run.

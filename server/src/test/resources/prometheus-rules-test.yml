@@ -375,7 +375,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, job: rollcall, registry_namespace: prod, application: PAY }
             exp_annotations:
-              summary: PAY in prod has no living instance
+              summary: PAY in prod has no healthy instance
               description: &advice >-
                 If it need not run, use "rollcall retire". The settings outages.required and outages.optional say which
                 applications must run.

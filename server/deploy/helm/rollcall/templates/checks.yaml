@@ -5,13 +5,13 @@
 
 {{- if .Values.trial }}
   {{- if or (.Values.ingress).enabled (.Values.httpRoute).enabled (ne ((.Values.service).type | default "ClusterIP") "ClusterIP") }}
-    {{- fail "a trial has no logins, so it stays inside the cluster: remove ingress, httpRoute and service.type" }}
+    {{- fail "a trial has no accounts, so it stays inside the cluster: remove ingress, httpRoute and service.type" }}
   {{- end }}
   {{- if or $secrets (include "rollcall.tlsSecret" .) }}
     {{- fail "a trial uses no Secrets: remove trial, or tls, certManager, access and clusterSecret" }}
   {{- end }}
   {{- if or (.Values.kubernetesIssuer).enabled (.Values.tls).clientCaSecret }}
-    {{- fail "a trial has no logins: remove trial, or kubernetesIssuer and tls.clientCaSecret" }}
+    {{- fail "a trial has no accounts: remove trial, or kubernetesIssuer and tls.clientCaSecret" }}
   {{- end }}
   {{- if or (not (has (int .Values.replicas) (list 1 3))) (gt (int .Values.replicaCount) 1) }}
     {{- fail "a trial has one node: remove replicas" }}

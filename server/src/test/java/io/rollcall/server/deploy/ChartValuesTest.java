@@ -304,8 +304,8 @@ class ChartValuesTest {
             trial=true,ingress.enabled=true,ingress.hosts[0].host=a | stays inside the cluster
             trial=true,certManager.enabled=true | uses no Secrets
             trial=true,replicas=5 | has one node
-            trial=true,kubernetesIssuer.enabled=true | has no logins
-            trial=true,tls.clientCaSecret=a | has no logins
+            trial=true,kubernetesIssuer.enabled=true | has no accounts
+            trial=true,tls.clientCaSecret=a | has no accounts
             kubernetesIssuer.enabled=true,settings.issuers=a | as a map
             kubernetesIssuer.enabled=true,settings.issuers.kube.grace=1h | the chart sets issuers.kube
             kubernetesIssuer.enabled=true,env.ROLLCALL_ISSUERS=a | would override kubernetesIssuer

@@ -108,7 +108,7 @@ class IncidentAlertsIT {
             assertRaises(() -> payment.forEach(Client::crash), "critical RollcallApplicationUnavailable prod PAYMENT");
 
             Eventually.asserted(() -> assertThat(inTrouble()).containsExactly("prod PAYMENT unavailable: 3"));
-            Eventually.asserted(() -> assertThat(panel("Living instances of applications with recent trouble"))
+            Eventually.asserted(() -> assertThat(panel("Healthy instances of applications with recent trouble"))
                     .contains("prod PAYMENT: 0"));
             payment.forEach(client -> client.report("UP"));
         }
