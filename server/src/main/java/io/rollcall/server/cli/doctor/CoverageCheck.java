@@ -23,7 +23,7 @@ record CoverageCheck(List<RunningNode> nodes) implements Check {
                                 node,
                                 PortCoverage.UNREACHED,
                                 "the registered port has accepted no probe",
-                                "See whether they still run. If they do, let the node through the firewall, or stop the probes with the metadata rollcall.check=none or with 'health.ephemeral: false'."),
+                                "See whether they still run, and have registered the right address and port. If so, let the node through the firewall, or stop the probes with the metadata rollcall.check=none or with 'health.ephemeral: false'."),
                         note(
                                 node,
                                 PortCoverage.NO_ADDRESS,

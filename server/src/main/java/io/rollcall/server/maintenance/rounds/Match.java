@@ -83,7 +83,8 @@ record Match(LiveInstance shown, long dirty, boolean isHeld, @Nullable String fa
         return otherRules
                 .findFirst()
                 .map(rule -> RuleDocuments.of(rule, false))
-                .map(rule -> "is covered by another rule" + rule.reasonNote() + "; end it with " + rule.offCommand())
+                .map(rule -> "is covered by another rule" + rule.reasonNote()
+                        + "; if whoever set it agrees, end it with " + rule.offCommand())
                 .orElse(null);
     }
 

@@ -358,7 +358,8 @@ final class OnOperation implements Coordinator.Operation {
                                 .anyMatch(lost -> lost.equals(name) || lost.startsWith(name + Survivors.Loss.AT))))
                 .findFirst()
                 .map(rule -> RuleDocuments.of(rule, false))
-                .map(rule -> "first finish another maintenance" + rule.reasonNote() + " with " + rule.offCommand())
+                .map(rule -> "another maintenance must end first" + rule.reasonNote() + "; if it is yours, run "
+                        + rule.offCommand())
                 .orElse("start another instance");
         return new ProblemException(
                 ProblemCode.LAST_INSTANCE,

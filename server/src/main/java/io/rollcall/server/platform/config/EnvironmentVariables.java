@@ -58,8 +58,8 @@ final class EnvironmentVariables {
         });
         warnOfServiceLinks(links, warnings);
         if (!others.isEmpty()) {
-            warnings.add("no settings, and ignored: environment variables " + String.join(", ", others)
-                    + "; rollcall config lists the settings");
+            warnings.add("these environment variables are not settings, so the node ignores them: "
+                    + String.join(", ", others) + "; rollcall config lists the settings");
         }
         return found;
     }

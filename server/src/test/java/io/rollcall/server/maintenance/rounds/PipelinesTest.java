@@ -256,9 +256,9 @@ class PipelinesTest {
             post(secured, "ann", "on?host=web-1&reason=disk");
 
             assertThat(post(secured, "ci", "on?host=web-2").text())
-                    .contains("another maintenance (reason 'disk') with rollcall", "--take-over");
+                    .contains("must end first (reason 'disk'); if it is yours, run rollcall", "--take-over");
             assertThat(post(secured, "ci", "off?app=orders&id=1").text())
-                    .contains("another rule (reason 'disk'); end it with", "--take-over");
+                    .contains("another rule (reason 'disk'); if whoever set it agrees, end it with", "--take-over");
         }
     }
 

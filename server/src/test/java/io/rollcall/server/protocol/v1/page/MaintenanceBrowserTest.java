@@ -46,6 +46,7 @@ class MaintenanceBrowserTest extends HeadlessBrowserTest {
         read(STATE, "No other instance of ORDERS is healthy.", "only if you accept that outage");
 
         press("End maintenance");
+        read("dialog[open]", "started by 127.0.0.1 for the reason \"release 2.5\"", "ask first");
         press("Wait, then end");
         read("#preview", "has not restarted");
         read("#progress", "Waiting");

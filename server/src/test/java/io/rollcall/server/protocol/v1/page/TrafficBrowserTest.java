@@ -125,7 +125,7 @@ class TrafficBrowserTest extends HeadlessBrowserTest {
             press("Start maintenance");
             confirm();
             see("#instances tbody th", "a-west");
-            read("#own", "each is held or not up, so callers get those of west", "b-east");
+            read("#own", "each is suspected dead or not up, so callers get those of west", "b-east");
 
             endMaintenance("no-restart");
             see("#instances tbody th", "a-west", "b-east");

@@ -258,7 +258,8 @@ export function release(app, held) {
   };
   return {
     title: `Remove ${count(held.length, "held instance")} of ${app}?`,
-    effect: "This deregisters them. One that still runs registers again with its next heartbeat.",
+    effect: "This deregisters them, so they no longer count as lost. " +
+      "One that still runs registers again with its next heartbeat.",
     preview: previewPath({ app, held: "true", remove: "true" }),
     result: previewPath({ app }),
     verb: "Remove",

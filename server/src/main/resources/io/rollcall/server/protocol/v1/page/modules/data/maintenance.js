@@ -12,6 +12,10 @@ import { count, sentence } from "./words.js";
 
 const REPEAT_MILLIS = 1000;
 
+/** Says whose rule the user is about to end. @param {Partial<Rule>} rule */
+const originOf = ({ by, reason }) => (by || reason
+  ? `It was started${by ? ` by ${by}` : ""}${reason ? ` for the reason "${reason}"` : ""}. If that was not you, ask first. ` : "");
+
 /** Returns the options that are set, after those of the selector. @param {Selector} selector @param {Options} more */
 const optionsOf = ({ namespace, host, zone, where }, more) => [
   ...Object.entries({ host, zone }),
@@ -104,7 +108,7 @@ export function endMaintenance(rule, options, shown) {
   const path = maintenancePath("off", rule, options);
   return {
     title: `End maintenance of ${subjectOf(rule)}?`,
-    effect: "The instances receive traffic again, unless something else keeps them out.",
+    effect: `${originOf(rule)}The instances receive traffic again, unless something else keeps them out.`,
     verb: shown?.waitsFor === "INSTANCES" ? "Wait, then end" : "End maintenance",
     isDestructive: options.force === true,
     commands: [commandOf("off", rule, options)],
