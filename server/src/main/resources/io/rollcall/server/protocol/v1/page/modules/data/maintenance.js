@@ -13,8 +13,10 @@ import { count, sentence } from "./words.js";
 const REPEAT_MILLIS = 1000;
 
 /** Says whose rule the user is about to end. @param {Partial<Rule>} rule */
-const originOf = ({ by, reason }) => (by || reason
-  ? `It was started${by ? ` by ${by}` : ""}${reason ? ` for the reason "${reason}"` : ""}. If that was not you, ask first. ` : "");
+function originOf({ by, reason }) {
+  const origin = (by ? ` by ${by}` : "") + (reason ? ` for the reason "${reason}"` : "");
+  return origin && `It was started${origin}. If that was not you, ask first. `;
+}
 
 /** Returns the options that are set, after those of the selector. @param {Selector} selector @param {Options} more */
 const optionsOf = ({ namespace, host, zone, where }, more) => [
