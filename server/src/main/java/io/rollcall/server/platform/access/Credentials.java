@@ -3,6 +3,7 @@ package io.rollcall.server.platform.access;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.StoredName;
+import io.rollcall.server.platform.access.proof.Logouts;
 import io.rollcall.server.platform.access.proof.Proof;
 import java.net.InetAddress;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.rollcall.server.platform.access;
 
 import io.rollcall.client.wire.Sha256;
+import io.rollcall.server.platform.access.proof.Logouts;
 import io.rollcall.server.platform.access.proof.Proof;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;

@@ -1,6 +1,6 @@
 /**
- * The claims that tokens, certificates and sign-ins make about their owners, and conditions on those claims. This
- * package knows nothing of roles.
+ * The claims that tokens, certificates and sign-ins make about their owners, conditions on those claims, and the
+ * revoked tokens. This package knows nothing of roles.
  */
 @NullMarked
 package io.rollcall.server.platform.access.proof;

@@ -5,7 +5,7 @@ import io.rollcall.replication.wire.WireLimits;
 import io.rollcall.server.cluster.PeerQuestion;
 import io.rollcall.server.cluster.TextCodec;
 import io.rollcall.server.feature.NodeContext;
-import io.rollcall.server.platform.access.Logouts;
+import io.rollcall.server.platform.access.proof.Logouts;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.files.DataFolder;
 import io.rollcall.server.platform.files.TextFile;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.node.VirtualNode;
-import io.rollcall.server.platform.access.Logouts;
+import io.rollcall.server.platform.access.proof.Logouts;
 import io.rollcall.server.platform.http.AccessList;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;

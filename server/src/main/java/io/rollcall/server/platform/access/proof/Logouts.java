@@ -1,4 +1,4 @@
-package io.rollcall.server.platform.access;
+package io.rollcall.server.platform.access.proof;
 
 import io.rollcall.client.wire.Sha256;
 import java.nio.charset.StandardCharsets;
@@ -18,11 +18,11 @@ import java.util.stream.Collectors;
  */
 public final class Logouts {
     /** An account with this many logouts also loses all tokens that expire before those. No other account is affected. */
-    static final int MOST_PER_ACCOUNT = 16;
+    public static final int MOST_PER_ACCOUNT = 16;
 
     private static final int MOST_ACCOUNTS = 2_000;
 
-    /** Both kinds of {@link LoginTokens} begin with their use, their expiry and their account. */
+    /** Both kinds of login tokens begin with their use, their expiry and their account. */
     private static final Pattern TOKEN = Pattern.compile("[a-z]+\\.([0-9]{1,12})\\.([^.]+)\\.");
 
     /** The hash of an account, and an expiry in seconds since the epoch. */
@@ -31,11 +31,11 @@ public final class Logouts {
     private final InstantSource wall;
     private final Map<String, NavigableSet<Long>> expiries = new TreeMap<>();
 
-    Logouts(InstantSource wall) {
+    public Logouts(InstantSource wall) {
         this.wall = wall;
     }
 
-    synchronized boolean contains(String token) {
+    public synchronized boolean contains(String token) {
         Matcher parts = TOKEN.matcher(token);
         NavigableSet<Long> revoked = expiries.isEmpty() || !parts.lookingAt() ? null : expiries.get(account(parts));
         if (revoked == null) {
@@ -46,7 +46,7 @@ public final class Logouts {
     }
 
     /** Revokes a token that the caller has verified. Returns false if the table is full. */
-    synchronized boolean add(String token) {
+    public synchronized boolean add(String token) {
         Matcher parts = TOKEN.matcher(token);
         return parts.lookingAt() && add(account(parts), Long.parseLong(parts.group(1)));
     }
