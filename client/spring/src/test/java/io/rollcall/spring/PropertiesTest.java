@@ -313,7 +313,7 @@ class PropertiesTest {
             assertThat(file).isNotNull();
             assertThat(new String(file.readAllBytes(), StandardCharsets.UTF_8))
                     .contains("\"spring.cloud.rollcall.servers\"")
-                    .contains("base URLs of the registry")
+                    .contains("URLs of the nodes, which")
                     .contains("\"spring.cloud.rollcall.instance.metadata\"")
                     .contains("\"spring.cloud.rollcall.stop.drain-timeout\"");
         }
