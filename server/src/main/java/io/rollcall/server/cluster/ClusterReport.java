@@ -36,7 +36,7 @@ public record ClusterReport(
         List<RemoteReport> remotes) {
     private static final String NOT_TRIED = "this node has not called it yet";
 
-    /** A running node is heard each second, at least through another node. */
+    /** A running node reports each second, directly or through another node. */
     private static final Duration SILENT_AFTER = Duration.ofSeconds(5);
 
     public ClusterReport {

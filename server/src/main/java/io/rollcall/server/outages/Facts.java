@@ -3,6 +3,7 @@ package io.rollcall.server.outages;
 import io.rollcall.client.model.InstanceStatus;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.replica.state.LiveInstance;
+import io.rollcall.server.api.ListedInstance;
 import io.rollcall.server.outages.OutagePolicy.Expectation;
 import io.rollcall.server.platform.logging.Words;
 import io.rollcall.server.registry.holds.Census;
@@ -124,7 +125,7 @@ record Facts(
         count(parts, unconfirmed, "in a stale copy of Kubernetes");
         count(parts, census.down(), "down");
         count(parts, census.held() - census.skipped(), "held (suspected dead)");
-        count(parts, census.skipped(), "held and skipped (no traffic)");
+        count(parts, census.skipped(), ListedInstance.SKIPPED);
         count(parts, census.starting(), "starting");
         count(parts, census.drained(), "out of service");
         count(parts, past.flapping.size(), "flapping");

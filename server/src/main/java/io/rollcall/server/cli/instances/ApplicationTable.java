@@ -1,6 +1,7 @@
 package io.rollcall.server.cli.instances;
 
 import io.rollcall.server.api.ApplicationDocument;
+import io.rollcall.server.api.ListedInstance;
 import io.rollcall.server.api.OverviewDocument;
 import io.rollcall.server.cli.console.TextTable;
 import io.rollcall.server.cli.remote.KnownNames;
@@ -95,7 +96,7 @@ record ApplicationTable(NodeClient node, OverviewDocument overview, List<Verdict
                     ? counts
                     : read(application).orElse(counts);
         }
-        counts.move(held.skipped, "unknown", StateCounts.SKIPPED);
+        counts.move(held.skipped, "unknown", ListedInstance.SKIPPED);
         counts.move(held.offered, "up", StateCounts.HELD);
         List<String> unconfirmed =
                 marks.stream().filter(group -> !group.equals(StateCounts.HELD)).toList();

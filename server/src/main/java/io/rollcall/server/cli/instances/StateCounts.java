@@ -11,14 +11,22 @@ import java.util.stream.Stream;
 /** Counts each instance of an application once, in the groups and words of the web page. */
 public final class StateCounts {
     static final String HELD = "held (suspected dead)";
-    static final String SKIPPED = "held and skipped (no traffic)";
     static final String REMEMBERED = "remembered (no heartbeat yet)";
     static final String UNCHECKED = "with a check that cannot run";
 
     private final Map<String, Integer> groups = new LinkedHashMap<>();
 
     StateCounts(Map<String, Integer> byStatus) {
-        Stream.of("up", "down", "starting", "out of service", "unknown", HELD, SKIPPED, REMEMBERED, UNCHECKED)
+        Stream.of(
+                        "up",
+                        "down",
+                        "starting",
+                        "out of service",
+                        "unknown",
+                        HELD,
+                        ListedInstance.SKIPPED,
+                        REMEMBERED,
+                        UNCHECKED)
                 .forEach(group -> groups.put(group, 0));
         byStatus.forEach((status, count) -> add(Words.words(status), count));
     }
@@ -31,7 +39,7 @@ public final class StateCounts {
 
     private static String groupOf(ListedInstance instance) {
         if (instance.skipped()) {
-            return SKIPPED;
+            return ListedInstance.SKIPPED;
         }
         if (!instance.status().equals("UP")) {
             return Words.words(instance.status());

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows outages through the views, as somebody on call does. */
+/** Follows outages through the views, as an operator on call does. */
 @Tag("system")
 class IncidentsBrowserTest extends HeadlessBrowserTest {
 
@@ -74,7 +74,7 @@ class IncidentsBrowserTest extends HeadlessBrowserTest {
     }
 
     @Test
-    void a_lost_host_is_found_by_its_name_with_what_the_nodes_did(@TempDir Path folder) {
+    void the_search_finds_a_lost_host_and_its_events(@TempDir Path folder) {
         try (HeldFleet fleet = new HeldFleet(folder)) {
             LocalNode other = fleet.cluster.start().node("b");
             List<InstanceKey> dead = fleet.addDead("a", "SHOP", 7);
