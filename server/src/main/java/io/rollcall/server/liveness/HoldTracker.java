@@ -173,7 +173,8 @@ final class HoldTracker {
         }
         boolean hasExpired = hasExpiredWithoutHome(record.key(), nanos);
         if (!hasExpired && !isRemembered(record.key())) {
-            return found;
+            // A home that cannot call its peers lacks the renewals that go to the former home.
+            return found == HoldReason.EXPIRED && expiry.hasSignOfLifeAfterHome(record) ? null : found;
         }
         if (hold.conclusion() == Conclusion.NOT_RETURNED) {
             return HoldReason.NOT_RETURNED;
