@@ -12,7 +12,7 @@ sequences seeds 4 test -pl server -am -Dtest=AllReadersTest#*seeded*
 simulator seeds 100 test -pl replication -am -Dtest=SimulatorTest#*under_random_faults
 mixed mixed.seeds 50 test -pl replication -am -Dtest=MixedSimulatorTest#both_kinds*
 eureka-model seeds 20 test -pl server -am -Dtest=RandomWalkTest#random_histories*
-watchers walks 10 test -pl server -am -Dtest=WatchAcrossNodesTest#a_watcher_always*
+watchers walks 10 test -Psystem -pl server -am -Dtest=WatchAcrossNodesTest#a_watcher_always*
 histories histories 3 test -Psystem -pl raft -am -Dtest=HistoriesTest#every_history*
 kills - 1 test -Psystem -pl raft -am -Dtest=KillsTest
 processes - 1 verify -Psystem -Dlong -pl server -am -Dtest=none -Dit.test=PersistentKillsIT,SmallHeapIT
@@ -60,7 +60,7 @@ search_batch() {
   local name=${words[0]} property=${words[1]} count=${words[2]} arguments=("${words[@]:3}" "-Dseed=$seed")
   local log=$logs/$name-$seed.log
   [ "$property" = - ] || arguments+=("-D$property=$count")
-  if command mvn -B "${arguments[@]}" > "$log" 2>&1; then
+  if command mvn -B "${arguments[@]}" > "$log" 2>&1 && ran_tests "$log"; then
     passed[$name]=$((${passed[$name]:-0} + count))
     echo "$name: $count from seed $seed passed"
     rm "$log"
@@ -70,5 +70,13 @@ search_batch() {
     grep -E '^\[ERROR\]   [A-Za-z]' "$log" | cut -c1-300 || true
     # Some tests print a shorter way to repeat their failure.
     grep '^replay: ' "$log" | sort -u || echo "replay: mvn ${arguments[*]@Q}"
+  fi
+}
+
+# Maven also succeeds if the tags exclude each test that -Dtest names.
+ran_tests() {
+  if ! grep -q 'Tests run: [1-9]' "$1"; then
+    echo '[ERROR]   No test has run. A system test needs -Psystem in its row of .ci/search.bash.' >> "$1"
+    return 1
   fi
 }
