@@ -17,10 +17,12 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Repeats one seeded life of a client, and throws from another call of its tasks and callbacks each time. */
+@Tag("system")
 class ThrowingTasksTest {
     private static final Duration LEASE = Duration.ofSeconds(30);
 

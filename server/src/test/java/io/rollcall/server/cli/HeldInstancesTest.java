@@ -8,10 +8,12 @@ import io.rollcall.server.node.LocalNode;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests what the commands say of held instances, at their home and at other nodes. */
+@Tag("system")
 class HeldInstancesTest {
     @AutoClose
     private final HeldFleet fleet;

@@ -10,10 +10,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@code --namespace} and its variable at a node that has the same instance in two namespaces. */
+@Tag("system")
 class NamespaceOptionTest {
     private static final Map<String, String> IN_DEV = Map.of("ROLLCALL_NAMESPACE", "dev");
 

@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how up to date the nodes of a cluster claim to be during faults. */
+@Tag("system")
 class OwnStandingTest {
     private final Path folder;
 

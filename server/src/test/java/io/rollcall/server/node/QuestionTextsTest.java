@@ -23,10 +23,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that questions between peers keep the wire format that nodes of the last release send and expect. */
+@Tag("system")
 class QuestionTextsTest {
     private static final String EMPTY_DIGESTS = String.join(",", Collections.nCopies(256, "0"));
 

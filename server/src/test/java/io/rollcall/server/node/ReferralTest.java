@@ -17,12 +17,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A member that lacks its persistent entries, beside a peer. */
+@Tag("system")
 class ReferralTest {
     private static final List<String> LISTS = List.of(
             "/eureka/apps",

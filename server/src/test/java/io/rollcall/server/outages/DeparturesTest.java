@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that history, log, verdict, {@code why} and the page agree on a departure, at the home a and at its peer b. */
+@Tag("system")
 class DeparturesTest {
     private static final String LOST = "INFO lost instance o of ORDERS at 10.0.0.1:8080 on o.example: it ";
 

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -197,6 +198,7 @@ class NamespacesTest {
                 InstanceBody.of(LocalNode.instance("X", id).withMetadata(Map.of("a", "x".repeat(bytes)))));
     }
 
+    @Tag("system")
     @ParameterizedTest
     @CsvSource({"'', 0", "?ephemeral=false, 0", "'', 200"})
     void with_several_namespaces_or_a_limit_for_them_none_takes_the_last_tenth_of_the_heap(String query, int limit) {

@@ -13,9 +13,11 @@ import io.rollcall.testkit.Ports;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The reports about an application that a remote serves. */
+@Tag("system")
 class FailoverReportsTest {
     private static final String METRIC = "registry_failover_applications{namespace=\"public\",origin=\"west\"} 1";
 

@@ -14,10 +14,12 @@ import io.rollcall.server.registry.routing.Backends;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The reports about an application that has own instances and those of a joined remote. */
+@Tag("system")
 class JoinReportsTest {
     private final LocalNode old = new LocalNode();
     private final InstanceKey copy = old.register(Backends.at("ORDERS", "a-old", "10.1.0.1", 80));

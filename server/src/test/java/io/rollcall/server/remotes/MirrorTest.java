@@ -19,10 +19,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A missing copy is not an empty one. */
+@Tag("system")
 class MirrorTest {
     private static final String ORDERS = "/eureka/apps/ORDERS";
 

@@ -13,11 +13,13 @@ import io.rollcall.server.registry.routing.Backends;
 import io.rollcall.testkit.Eventually;
 import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the commands say about two regions while nothing has failed. */
+@Tag("system")
 class RegionCommandsTest {
     @AutoClose
     private final LocalNode west = new LocalNode();

@@ -13,10 +13,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The east watches the west, which has only held instances or outdated pods of an application. */
+@Tag("system")
 class UnconfirmedCopiesTest {
     @AutoClose
     private final LocalNode north = new LocalNode();

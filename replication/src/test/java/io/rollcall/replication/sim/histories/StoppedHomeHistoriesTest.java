@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -144,6 +145,7 @@ class StoppedHomeHistoriesTest {
         }
     }
 
+    @Tag("system")
     @ParameterizedTest(name = "{0} every {1} s")
     @CsvSource({"restart, 62", "restart of all, 62", "restart of all, 125", "restart of all, 20"})
     void further_restarts_do_not_extend_the_hold(String how, int interval) {

@@ -10,8 +10,10 @@ import com.github.tomakehurst.wiremock.stubbing.Scenario;
 import io.rollcall.server.CommandRun;
 import io.rollcall.server.cli.PatientMock;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("system")
 class RaftAddTest {
     @AutoClose
     private final PatientMock mock = new PatientMock();

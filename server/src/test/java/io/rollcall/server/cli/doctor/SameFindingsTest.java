@@ -13,9 +13,11 @@ import io.rollcall.server.node.LocalNode;
 import io.rollcall.server.platform.http.NotReadyReason;
 import io.rollcall.server.platform.memory.Share;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that {@code doctor}, {@code cluster} and the page say the same about a node. */
+@Tag("system")
 class SameFindingsTest {
     @AutoClose
     private final LocalNode node = LocalNode.withHeap(256L << 20, "name=a", "limits.instances=2");

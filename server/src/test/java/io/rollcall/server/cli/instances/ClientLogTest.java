@@ -12,6 +12,7 @@ import io.rollcall.testkit.Ports;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Reads what the Java client logs, as {@code rollcall register} shows it. The client module has no logging backend. */
@@ -34,6 +35,7 @@ class ClientLogTest {
         }
     }
 
+    @Tag("system")
     @Test
     void a_stop_that_is_too_short_for_pollers_says_how_long_they_need() {
         try (LocalNode node = new LocalNode();

@@ -12,11 +12,13 @@ import io.rollcall.server.registry.routing.Backends;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("system")
 class InstanceSelectionTest {
     @AutoClose
     private final LocalNode node = new LocalNode("fallback=borrower=public", "limits.instances=2000");

@@ -24,12 +24,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What {@code why}, the page and {@code doctor} say about addresses, without a setting. */
+@Tag("system")
 class ExplainedAddressesTest {
     private static final Instance FIRST = shop("s", "one.example", "10.0.3.7");
     private static final Instance SECOND = shop("s", "two.example", "10.0.3.8");

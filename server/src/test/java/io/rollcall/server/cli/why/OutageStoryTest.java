@@ -17,12 +17,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Causes outages, and checks the output of {@code why APP} and of the outage route. */
+@Tag("system")
 class OutageStoryTest {
     private static final Duration LEASE_END = Duration.ofSeconds(92);
     private static final String OUTAGE = "/api/v1/applications/pay/outage";

@@ -25,10 +25,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code addresses.allow} refuses, and where that shows. */
+@Tag("system")
 class RefusedAddressesTest {
     private static final String RULE = "addresses.allow=public=10.0.0.0/16";
     private static final String CAUSE =

@@ -9,10 +9,12 @@ import io.rollcall.server.platform.memory.Share;
 import io.rollcall.server.protocol.metrics.ScrapedPage;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.InstanceBody;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** After a refusal, {@code why} and the metrics name the limit that caused it. */
+@Tag("system")
 class RefusingLimitsTest {
     private static HttpAnswer register(LocalNode node, String id, boolean isEphemeral) {
         return node.post("/ns/team/eureka/apps/SHOP?ephemeral=" + isEphemeral, InstanceBody.up("SHOP", id));

@@ -13,10 +13,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that {@code why} and the page never give the time of a restart for an earlier registration or drain. */
+@Tag("system")
 class TimesAfterRestartTest {
     private static final Instance ORDER = LocalNode.instance("ORDERS", "o-1").withLease(new LeaseTerms(30, 600));
 

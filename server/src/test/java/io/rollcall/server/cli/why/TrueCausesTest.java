@@ -18,12 +18,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Plants ordinary causes, and checks that the commands and the page's documents name them. */
+@Tag("system")
 class TrueCausesTest {
     private static final Instance ORDER = LocalNode.instance("ORDERS", "o-1");
 

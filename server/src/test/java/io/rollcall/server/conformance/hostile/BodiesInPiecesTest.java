@@ -10,9 +10,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sends requests split at any byte, also with the start of the next request in the same packet. */
+@Tag("system")
 class BodiesInPiecesTest {
     private static final byte[] BODY =
             RawRequest.utf8(InstanceBody.smallest("KEPT", "kept-1").json());

@@ -97,6 +97,7 @@ class SlowClientsTest {
         clock.every(Duration.ofMillis(50), Duration.ZERO, () -> dribbling.forEach(each -> each.trySending((byte) 'x')));
     }
 
+    @Tag("system")
     @Test
     void incomplete_heads_and_bodies_do_not_delay_other_clients() throws IOException {
         send(20, announced(10_000).bytes());
@@ -108,6 +109,7 @@ class SlowClientsTest {
         }
     }
 
+    @Tag("system")
     @Test
     void bodies_that_stop_are_answered_408_and_endless_heads_are_cut_off() throws IOException {
         // All three kinds wait for the same time limit together.
@@ -186,6 +188,7 @@ class SlowClientsTest {
         assertThat(sent.get()).isLessThan(DOCUMENT_KIB + BATCH_KIB + 16 * 1_024);
     }
 
+    @Tag("system")
     @Test
     void clients_that_never_read_do_not_delay_others() throws IOException {
         for (int i = 0; i < 60; i++) {
@@ -252,6 +255,7 @@ class SlowClientsTest {
         assertThat(connection.rest()).isEmpty();
     }
 
+    @Tag("system")
     @Test
     void idle_connections_do_not_delay_other_clients() throws IOException {
         for (int i = 0; i < 200; i++) {

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients with real sockets, at a node whose clock and connects are virtual. */
+@Tag("system")
 class ClosedConnectionsTest {
     private static final Instance SHOP = Workload.instance("SHOP", "127.0.0.1");
     private static final String RENEWAL = "/eureka/apps/" + SHOP.key();

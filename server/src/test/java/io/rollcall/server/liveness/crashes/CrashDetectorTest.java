@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -91,6 +92,7 @@ class CrashDetectorTest {
                 .isEqualTo(2_003);
     }
 
+    @Tag("system")
     @Test
     void beyond_their_budget_the_probes_and_the_skip_take_longer_and_doctor_says_so() {
         assertThat(CommandRun.at(node, "doctor").out()).doesNotContain("probes");
@@ -249,6 +251,7 @@ class CrashDetectorTest {
         assertThat(node.ports.connects() - before).isBetween(1_500, 2_000);
     }
 
+    @Tag("system")
     @Test
     void the_lost_third_of_a_home_with_seven_thousand_instances_is_skipped_within_twenty_seconds() {
         List<Program> lost = startMany(1, 7_000).subList(0, 2_333);
@@ -459,6 +462,7 @@ class CrashDetectorTest {
         assertThat(held()).containsOnlyKeys(shop.key);
     }
 
+    @Tag("system")
     @Test
     void five_thousand_killed_processes_are_found_in_five_seconds_while_first_connects_wait() {
         List<Program> killed = startMany(1, 5_000);

@@ -12,10 +12,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The events and times of holds, skips and maintenance, which all nodes must report alike. */
+@Tag("system")
 class CrashEventsTest {
     @AutoClose
     private final VirtualCluster cluster;

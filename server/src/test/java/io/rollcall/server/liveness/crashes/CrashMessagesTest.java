@@ -8,10 +8,12 @@ import io.rollcall.server.node.VirtualNode;
 import io.rollcall.server.platform.network.PortConnector;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the commands say of a crashed instance. */
+@Tag("system")
 class CrashMessagesTest {
     @AutoClose
     private final VirtualCluster cluster;

@@ -25,10 +25,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests rules for a whole host, through the commands. */
+@Tag("system")
 class HostRulesTest {
     private static final String STORY =
             "maintenance of --host web-1, set 2026-03-01T12:\\S+ by 127.0.0.1 \\(disk&fan\\)";

@@ -19,11 +19,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("system")
 class MaintenanceResourceTest {
     private static final String RULES = "/api/v1/maintenance";
     private static final String ON = RULES + "/on?take-last=true&wait=0s&";

@@ -26,12 +26,14 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a pipeline can rely on: signs of life, new processes, survivors, and the rules of others. */
+@Tag("system")
 class PipelinesTest {
     private static final String FIRST = " app=orders host=web-1";
     private static final InstanceKey KEY = new InstanceKey("ORDERS", "1");

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -58,6 +59,7 @@ class MaintenanceTableTest {
         assertThat(rules.active().all()).hasSize(4);
     }
 
+    @Tag("system")
     @Test
     void five_thousand_hosts_with_thirty_applications_pass_through_a_small_heap() throws TableFullException {
         Rulebook fleet = new Rulebook(128 << 20, (covered, targets) -> {});

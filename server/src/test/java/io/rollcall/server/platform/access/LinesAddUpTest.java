@@ -22,10 +22,12 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that several lines with conditions permit an action if and only if one of them permits it alone. */
+@Tag("system")
 class LinesAddUpTest {
     private static final List<String> APPS = List.of("ORDERS", "CART", "PAY");
     private static final List<Namespace> NAMESPACES =

@@ -23,12 +23,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Most callers close only their sending side. The node cannot tell that from a hang-up, and the test gets the answer. */
+@Tag("system")
+@Tag("each-jdk")
 class AbandonedWritesTest {
     private static final String EUREKA = "/eureka/apps/SHOP/shop-1";
     private static final String NATIVE = "/api/v1/instances/SHOP/shop-1";

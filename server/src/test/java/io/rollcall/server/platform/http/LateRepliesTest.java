@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests requests in the fast lane that are answered only after their command is committed. */
+@Tag("system")
 class LateRepliesTest {
     private static final String APP = "/eureka/apps/DB";
 
@@ -107,7 +108,6 @@ class LateRepliesTest {
     }
 
     @Test
-    @Tag("system")
     void a_node_waits_for_late_answers_before_it_stops() throws Exception {
         CompletableFuture<Void> committed = node.store.holdAnswers();
         try (HttpConnection connection = new HttpConnection(node.port())) {

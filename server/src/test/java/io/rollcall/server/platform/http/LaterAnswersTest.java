@@ -25,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests resources whose answer is complete only after the method has returned. */
+@Tag("system")
 class LaterAnswersTest {
     private static final int QUEUE = 10;
 
@@ -184,7 +185,6 @@ class LaterAnswersTest {
     }
 
     @Test
-    @Tag("system")
     void a_node_waits_for_late_answers_before_it_stops() throws Exception {
         CompletableFuture<HttpAnswer> put = ask("PUT", "/slow/put");
         CompletableFuture<HttpAnswer> post = ask("POST", "/slow/post");

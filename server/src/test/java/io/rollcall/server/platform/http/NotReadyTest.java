@@ -6,11 +6,13 @@ import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.InstanceBody;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests a node before its first synchronization, and one that has stepped back. */
+@Tag("system")
 class NotReadyTest {
     private static final String RENEWAL = "{\"renewals\":[{\"app\":\"SHOP\",\"id\":\"shop-1\"}]}";
 

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.function.Function;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -274,6 +275,7 @@ class RouteAccessTest {
         }
     }
 
+    @Tag("system")
     @ParameterizedTest
     @ValueSource(strings = {"X-Replication", "x-netflix-discovery-replication"})
     void a_replicated_change_needs_the_role_of_a_eureka_server(String header) {
@@ -288,6 +290,7 @@ class RouteAccessTest {
     }
 
     /** Each caller is also an operator of another namespace, which must not affect any answer. */
+    @Tag("system")
     @ParameterizedTest
     @EnumSource
     void each_kind_of_proof_has_the_rights_of_a_password(TestProofs.Kind proof, @TempDir Path folder) throws Exception {

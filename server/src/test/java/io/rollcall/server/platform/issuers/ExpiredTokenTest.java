@@ -21,10 +21,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the grace period while the provider serves its keys, but issues no tokens. */
+@Tag("system")
 class ExpiredTokenTest {
     private static final Instance ORDERS = LocalNode.instance("ORDERS", "o-1").withLastDirtyTimestamp(1_000);
     private static final String PATH = "/eureka/apps/ORDERS";

@@ -12,10 +12,12 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a node whose provider is down or hangs. */
+@Tag("system")
 class ProviderOutageTest {
     @AutoClose
     private final IssuerNode kube;

@@ -12,10 +12,12 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests several entries with one issuer URL. Only the entry {@code kube} has lines in the access file. */
+@Tag("system")
 class SharedUrlTest {
     @AutoClose
     private final IssuerNode kube;

@@ -17,10 +17,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a node whose output goes into a pipe that is not read. */
+@Tag("system")
+@Tag("each-jdk")
 class BlockedLogIT {
     private final int port = Ports.free(1).get(0);
     private final Process node;

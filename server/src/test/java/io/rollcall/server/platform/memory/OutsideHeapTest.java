@@ -6,8 +6,11 @@ import io.rollcall.testkit.Eventually;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("system")
+@Tag("each-jdk")
 class OutsideHeapTest {
     private final OutsideHeap outsideHeap = new OutsideHeap();
 

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -65,6 +66,8 @@ class SocketConnectorTest {
         assertThat(connect(Ports.refusing())).isEqualTo(Result.REFUSED);
     }
 
+    @Tag("system")
+    @Tag("each-jdk")
     @Test
     @EnabledOnOs(OS.LINUX)
     void a_full_backlog_gives_no_answer() throws IOException {

@@ -13,11 +13,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The tests write their own ClientHello of TLS 1.2, because the policy of a JDK may forbid its client to offer SHA-1. */
+@Tag("system")
+@Tag("each-jdk")
 class Sha2KeysTest {
     private static final int ALERT = 21;
     private static final byte SERVER_KEY_EXCHANGE = 12;

@@ -7,9 +7,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares reads of small cached answers in the fast lane with the resource. */
+@Tag("system")
 class KeptAnswersTest extends FastPathContract {
     private static final String LIST = "/eureka/apps";
     private static final String ORDERS = LIST + "/ORDERS";

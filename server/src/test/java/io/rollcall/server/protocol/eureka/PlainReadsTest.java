@@ -75,6 +75,7 @@ class PlainReadsTest {
         }
     }
 
+    @Tag("system")
     @Test
     void slow_clients_delay_no_other_client_and_get_their_complete_answer() throws IOException {
         byte[] expected = node.get("/eureka/apps", "Accept", "application/json", "Accept-Encoding", "gzip")
@@ -96,6 +97,7 @@ class PlainReadsTest {
         }
     }
 
+    @Tag("system")
     @Test
     void slow_readers_of_rendered_answers_block_no_worker() throws IOException {
         for (int i = 0; i < 6; i++) {

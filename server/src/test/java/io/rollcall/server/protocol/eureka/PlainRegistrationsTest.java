@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares registrations in the fast lane with the resource, and the registries of both nodes afterwards. */
@@ -303,6 +304,7 @@ class PlainRegistrationsTest extends FastPathContract {
                         "Accept: x"));
     }
 
+    @Tag("system")
     @Test
     void random_requests_get_the_same_answers_with_and_without_the_fast_lane() throws IOException {
         compareRandomRequests(600, PlainRegistrationsTest::madeUp);

@@ -333,6 +333,7 @@ class PlainRenewalsTest extends FastPathContract {
         return head(line + mostly(random, " HTTP/1.1", " HTTP/1.0", " HTTP/1.2"), headers.toArray(String[]::new));
     }
 
+    @Tag("system")
     @Test
     void random_requests_get_the_same_answers_with_and_without_the_fast_lane() throws IOException {
         compareRandomRequests(1_000, PlainRenewalsTest::madeUp);

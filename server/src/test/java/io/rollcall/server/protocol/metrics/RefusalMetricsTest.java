@@ -21,10 +21,12 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the metrics of refused requests and of the certificate with the real events. */
+@Tag("system")
 class RefusalMetricsTest {
     private static final String RENEWAL = "PUT /{base}/apps/{app}/{id}";
 

@@ -8,10 +8,12 @@ import io.rollcall.server.node.VirtualTime;
 import io.rollcall.testkit.InstanceBody;
 import io.rollcall.testkit.Instances;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the replication metrics of two nodes with the requests of a client. */
+@Tag("system")
 class ReplicationMetricsTest {
     private static final String RENEWALS = "registry_renewals_total";
     private static final String INSTANCE = "/eureka/apps/SHOP/s-1";

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -151,6 +152,7 @@ class GrpcTransportTest {
         }
     }
 
+    @Tag("system")
     @ParameterizedTest
     @ValueSource(strings = {"answer", "push"})
     void a_client_that_takes_nothing_is_disconnected(String unread) throws IOException {

@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nacos clients at two nodes that replicate. */
+@Tag("system")
 class NacosClusterTest {
     @AutoClose
     private final VirtualCluster cluster;

@@ -19,11 +19,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The limits and the heap budget of a node, for Nacos clients. The tests share a node. */
+@Tag("system")
 class NacosLimitsTest {
     @AutoClose
     private static final NacosNode NODE = new NacosNode(

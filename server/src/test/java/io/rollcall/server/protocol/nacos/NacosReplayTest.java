@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -26,6 +27,7 @@ class NacosReplayTest {
         return IntStream.rangeClosed(1, 10);
     }
 
+    @Tag("system")
     @ParameterizedTest
     @MethodSource("seeds")
     void a_seeded_sequence_gets_the_answers_of_nacos(int seed) throws IOException {

@@ -9,10 +9,12 @@ import io.rollcall.testkit.Ports;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What Nacos clients get from a single node that has restarted. */
+@Tag("system")
 class NacosRestartTest {
     @TempDir
     Path folder = Path.of(".");

@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Node n sends its writes to a peer that fails to accept them for a while. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("system")
 class NativeLaneTest {
     private static final String BATCH = PeerHeaders.BASE + "batch";
 

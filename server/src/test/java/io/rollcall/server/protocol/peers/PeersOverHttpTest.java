@@ -25,6 +25,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -367,6 +368,7 @@ class PeersOverHttpTest {
         }
     }
 
+    @Tag("system")
     @Test
     void a_late_or_incomplete_body_has_no_effect() throws Exception {
         start(SECRET, Map.of("limits.body-time", "100ms"));

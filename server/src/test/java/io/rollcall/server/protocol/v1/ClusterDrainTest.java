@@ -12,10 +12,12 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests drains that begin at node a, in a cluster of three nodes. */
+@Tag("system")
 class ClusterDrainTest {
     @AutoClose
     private final VirtualCluster cluster;

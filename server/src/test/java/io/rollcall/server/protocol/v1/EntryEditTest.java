@@ -14,11 +14,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the edit of a persistent entry, and that no API accepts a host with a port. */
+@Tag("system")
 class EntryEditTest {
     private static final String HEADER = "rollcall.check.header.Authorization";
     private static final String PATH = "/api/v1/instances/DB/db-1";

@@ -18,12 +18,14 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A watcher that stops reading does not affect others. It receives the current state when it reads again, and is
  * disconnected if that takes too long.
  */
+@Tag("system")
 class SlowWatchersTest {
     private static final Duration LAG = Duration.ofSeconds(30);
     private static final int QUICK = 3;

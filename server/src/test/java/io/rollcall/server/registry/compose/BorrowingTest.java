@@ -24,8 +24,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("system")
 class BorrowingTest {
     private static final List<Namespace> ORDER = List.of(Namespace.PUBLIC, new Namespace("west"), new Namespace("dev"));
 

@@ -39,6 +39,7 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -288,6 +289,7 @@ class JoinTest {
         assertThatThrownBy(() -> Fallbacks.parse("dev=++old")).hasMessageContaining("'+old'");
     }
 
+    @Tag("system")
     @ParameterizedTest
     @ValueSource(ints = {2, 6})
     void after_random_changes_the_list_follows_the_rules_and_deltas_and_the_feed_lead_to_it(int ids) {

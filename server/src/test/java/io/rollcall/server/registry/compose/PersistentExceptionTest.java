@@ -15,12 +15,14 @@ import io.rollcall.server.registry.routing.Backends;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code fallback-except-persistent}, as HTTP clients see it. */
+@Tag("system")
 class PersistentExceptionTest {
     private static void copy(LocalNode node, String app, String id, boolean isPersistent) {
         Instance instance =

@@ -36,8 +36,10 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("system")
 class RankingTest {
     private static final List<String> APPS = List.of("ORDERS", "CART", "DB");
     private static final List<String> PLACES = List.of("public", "west", "north");

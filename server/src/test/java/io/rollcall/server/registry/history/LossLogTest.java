@@ -15,9 +15,11 @@ import io.rollcall.testkit.ManualLoop;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("system")
 class LossLogTest {
     private static final Duration LEASE_END = Duration.ofSeconds(91);
 

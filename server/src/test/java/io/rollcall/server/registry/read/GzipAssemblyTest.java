@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -86,6 +87,7 @@ class GzipAssemblyTest {
     }
 
     /** A cached part must still fit after any change of its neighbours and any number of renewals. */
+    @Tag("system")
     @ParameterizedTest(name = "{0}, {1} applications")
     @CsvSource({"JSON,2", "XML,2", "JSON,300", "XML,300"})
     void compressed_answers_stay_valid_while_instances_change_and_renew(Rendering.Format format, int applications) {

@@ -28,10 +28,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the recompression of the full list while nothing changes, and its end when something changes. */
+@Tag("system")
 class IdleRecompressorTest {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 

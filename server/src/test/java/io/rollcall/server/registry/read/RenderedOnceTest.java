@@ -26,12 +26,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Measures the work of reads: rendering an instance reads its renewal time once. */
+@Tag("system")
 class RenderedOnceTest {
     private static final Rendering XML = new Rendering(Rendering.Format.XML, false, false);
     private static final Rendering GZIP_XML = new Rendering(Rendering.Format.XML, false, true);

@@ -17,12 +17,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What drains and the list of callers say about the clients of a node's last run. */
+@Tag("system")
 class EarlierClientsTest {
     private static final String GAP = "Node b has started recently, so clients that have not asked since are missing.";
 

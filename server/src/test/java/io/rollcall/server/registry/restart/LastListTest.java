@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -179,6 +180,7 @@ class LastListTest {
         assertThat(listed(restart(node))).isEmpty();
     }
 
+    @Tag("system")
     @ParameterizedTest
     @CsvSource({"10, 90s, 90", "200, 90s, 200", "40, 0s, 40"})
     void remembered_instances_stay_for_a_lease_or_the_grace_and_are_then_skipped(int lease, String grace, int seconds) {
@@ -234,6 +236,7 @@ class LastListTest {
         assertThat(listed(node)).containsExactly("a UP");
     }
 
+    @Tag("system")
     @ParameterizedTest
     @ValueSource(strings = {"self-preservation.skip-held=false", "self-preservation.enabled=false"})
     void remembered_instances_go_after_their_stay_at_a_node_that_cannot_skip(String setting) {
@@ -307,6 +310,7 @@ class LastListTest {
         assertThat(next.findValuesAsText("instanceId")).isEmpty();
     }
 
+    @Tag("system")
     @ParameterizedTest
     @ValueSource(strings = {"damaged", "old", "port"})
     void without_a_usable_list_the_grace_applies(String fault) throws IOException {
@@ -339,6 +343,7 @@ class LastListTest {
         assertThat(listed(start())).containsExactly("a UP");
     }
 
+    @Tag("system")
     @Test
     void a_smaller_heap_takes_a_part_of_the_list_and_reports_no_application_as_missing() {
         LocalNode first = start();
@@ -354,6 +359,7 @@ class LastListTest {
         node.get("/v1/health/service/other").expectProblem(503, "proxies.restart-grace");
     }
 
+    @Tag("system")
     @Test
     void the_file_stays_small_while_instances_come_and_go() throws IOException {
         LocalNode node = start();
@@ -371,6 +377,7 @@ class LastListTest {
         assertThat(listed(start())).containsExactly("stays UP");
     }
 
+    @Tag("system")
     @Test
     void a_burst_of_changes_is_written_whole() throws IOException {
         LocalNode node = start("limits.instances=5000");

@@ -15,8 +15,10 @@ import java.util.Random;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("system")
 class TargetIndexTest {
     private static final List<String> TEXTS =
             List.of("a", "B", "é😀", "}", "x\\", "\"},\"metadata\":{\"", "zone", "hostName", "availability-zone");

@@ -31,10 +31,13 @@ import org.glassfish.grizzly.http.server.NetworkListener;
 import org.glassfish.grizzly.http.server.Request;
 import org.glassfish.grizzly.http.server.Response;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** TLS handshakes on one thread, which a test can keep busy. */
+@Tag("system")
+@Tag("each-jdk")
 class HandshakeQueueTest {
     private static final byte[] REQUEST = HttpConnection.get("/");
 

@@ -36,6 +36,7 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -289,6 +290,8 @@ class TlsPortTest {
         moving.put(path, "Origin", secured.url()).expect(403);
     }
 
+    @Tag("system")
+    @Tag("each-jdk")
     @Test
     void half_a_handshake_is_cut_in_time_even_if_a_byte_arrives_now_and_then() throws Exception {
         Duration firstByte = Duration.ofMillis(500);

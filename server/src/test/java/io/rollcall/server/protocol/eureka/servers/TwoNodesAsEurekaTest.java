@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two Rollcall nodes that treat each other as Eureka servers: both sides of the protocol, in both directions. */
+@Tag("system")
 class TwoNodesAsEurekaTest {
 
     private final VirtualTime time = new VirtualTime();

@@ -21,10 +21,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests who is listed as a caller of an application. */
+@Tag("system")
 class CallersTest {
     private static final String CALLERS = "/api/v1/applications/orders/callers";
     private static final String HEADER = "Rollcall-Application";

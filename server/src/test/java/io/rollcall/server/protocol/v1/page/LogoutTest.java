@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -81,6 +82,7 @@ class LogoutTest {
         }
     }
 
+    @Tag("system")
     @Test
     void a_node_that_was_cut_off_is_named_and_catches_up() {
         String token = logIn("ops");

@@ -9,10 +9,12 @@ import io.rollcall.testkit.ManualLoop;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compares allocated bytes instead of times, because allocations do not depend on the machine's load. */
+@Tag("system")
 class ChangeCostTest {
     @ParameterizedTest
     @CsvSource({"'', 0", "public=west, 0", "public=west, 50"})

@@ -20,9 +20,11 @@ import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Real threads switch the sources and change instances, while watchers join, stall and resume. */
+@Tag("system")
 class ConcurrentSwitchesTest {
     private static final int APPLICATIONS = 30;
     private static final int BURSTS = Repetitions.of(40);
