@@ -9,13 +9,16 @@ enum Difference {
     CACHE("the load balancer keeps a list", "for 35 s", "not at all"),
     REFUSED_CALL(
             "an instance refuses a POST, or a call of the servlet gateway", "the call fails", "another one gets it"),
-    APPLICATION_NAME("a look-up by an `appname` that is no virtual address", "finds nothing", "finds the instances"),
+    APPLICATION_NAME("a lookup by an `appname` that is not a virtual address", "finds nothing", "finds the instances"),
     EMPTY_ID("an empty `instance-id`", "the host", "host:application:port, as without the setting"),
     TLS("`server.ssl` without `secure-port-enabled`", "callers use http", "callers use https"),
     LINKS("links to an actuator with TLS or another path", "need settings", "follow Spring's settings"),
     STATUS_UP("`POST /actuator/serviceregistry` with UP", "sets the override UP", "removes the override"),
     DEREGISTER("`ServiceRegistry.deregister`", "sets the status DOWN", "removes the entry"),
-    TAKEN_OUT("an instance that an operator took out stops", "its override ends", "its override lasts for its lease"),
+    TAKEN_OUT(
+            "an instance stops after an operator has drained it",
+            "its override ends",
+            "its override lasts for its lease"),
     NO_WEB_SERVER("an application without a web server", "registers `server.port`", "registers only `instance.port`"),
     INVALID_URL(
             "a server's URL is invalid, or its host has an underscore", "the application starts", "the start fails");

@@ -107,7 +107,7 @@ public final class InstanceResponses {
         }
         HoldReason reason = reader.holds().reason(stored.key()).orElse(HoldReason.EXPIRED);
         if (reason == HoldReason.REOPENED) {
-            return "It receives traffic, because its port accepts again and no other instance can take it.";
+            return "It receives traffic, because its port is open again and no other instance can take over.";
         }
         if (node.standing().isCutOff()) {
             return "It still receives traffic, because this node is cut off from most nodes.";
