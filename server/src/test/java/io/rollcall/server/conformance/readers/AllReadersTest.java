@@ -49,13 +49,13 @@ class AllReadersTest {
     /** The seeds 0 to 2 together meet each fault once, as do 3 to 5, and so on. */
     private static final int SEEDS_FOR_ALL_FAULTS = 3;
 
-    private static final int SYSTEM_SEEDS = 20;
+    private static final int SYSTEM_SEEDS = 22;
     private static final int JOINED_SEEDS = 3;
     private static final int PRINTED_EVENTS = 60;
 
     static LongStream seeds() {
         long first = Long.getLong("seed", 0);
-        return LongStream.range(first, first + Long.getLong("seeds", SEEDS_FOR_ALL_FAULTS));
+        return LongStream.range(first, first + Long.getLong("seeds", 1));
     }
 
     private static List<ClusterFault> faults(long seed) {
@@ -75,6 +75,17 @@ class AllReadersTest {
     @MethodSource("seeds")
     void each_reader_gets_a_true_list_through_each_fault(long seed, @TempDir Path folder) {
         run(seed, faults(seed), System.getProperty("sdks", "JAVA,GO,PYTHON"), folder);
+    }
+
+    static LongStream seedsOfOtherFaults() {
+        return LongStream.range(1, SEEDS_FOR_ALL_FAULTS);
+    }
+
+    @Tag("system")
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seedsOfOtherFaults")
+    void each_reader_gets_a_true_list_through_the_other_faults(long seed, @TempDir Path folder) {
+        each_reader_gets_a_true_list_through_each_fault(seed, folder);
     }
 
     /** Each run ends with the fault that once failed. The faults are named, so that a new fault changes no run. */
@@ -147,7 +158,7 @@ class AllReadersTest {
 
     static Stream<Arguments> moreTopologies() {
         return Stream.concat(
-                withTopologies(LongStream.range(0, SYSTEM_SEEDS).map(index -> SEEDS_FOR_ALL_FAULTS + index)),
+                withTopologies(LongStream.rangeClosed(1, SYSTEM_SEEDS)),
                 LongStream.range(0, JOINED_SEEDS).mapToObj(seed -> Arguments.of(Topology.JOINED, seed)));
     }
 
