@@ -1,5 +1,6 @@
 package io.rollcall.server.platform.access;
 
+import java.util.function.BooleanSupplier;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.StoredName;
@@ -151,13 +152,27 @@ public final class Credentials {
 
     /** Revokes the token in an {@code Authorization} header at this node, or explains why it cannot. */
     public Optional<String> logOut(String header) {
-        SentCredentials sent = SentCredentials.parse(header);
-        String token = sent == null ? "" : sent.secret();
-        if (tokens.owner(LoginTokens.Use.PAGE, token, known) == null
-                && tokens.proof(token).isEmpty()) {
+        String token = secret(header);
+        if (!isLoginToken(token)) {
             return Optional.of("only the token of a login or a sign-in can be logged out");
         }
         return tokens.logouts.add(token) ? Optional.empty() : Optional.of("too many accounts have logged out lately");
+    }
+
+    /** Returns a test that fails once the login token in a header is revoked or has expired. Other credentials pass it. */
+    public BooleanSupplier whileLoggedIn(String header) {
+        String token = secret(header);
+        return isLoginToken(token) ? () -> isLoginToken(token) && !tokens.logouts.contains(token) : () -> true;
+    }
+
+    private static String secret(String header) {
+        SentCredentials sent = SentCredentials.parse(header);
+        return sent == null ? "" : sent.secret();
+    }
+
+    private boolean isLoginToken(String token) {
+        return tokens.owner(LoginTokens.Use.PAGE, token, known) != null
+                || tokens.proof(token).isPresent();
     }
 
     public Logouts logouts() {

@@ -1,5 +1,6 @@
 package io.rollcall.server.platform.http.guard;
 
+import io.rollcall.server.platform.access.Credentials;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.access.AccessFile;
@@ -57,9 +58,13 @@ public record Admission(AccessControl access, @Nullable Login login, @Nullable A
     /** Returns a test of whether the sender may still read the namespace. A login can end during a long request. */
     public static BooleanSupplier whileCurrent(HttpRequestPacket request, Namespace namespace) {
         Admission admission = of(request);
-        return () -> admission == null
-                || admission.login == null
-                || admission.access.credentials().mayStillRead(admission.login, namespace);
+        if (admission == null || admission.login == null) {
+            return () -> true;
+        }
+        Login login = admission.login;
+        Credentials credentials = admission.access.credentials();
+        BooleanSupplier isLoggedIn = credentials.whileLoggedIn(AccessJournal.authorization(request));
+        return () -> isLoggedIn.getAsBoolean() && credentials.mayStillRead(login, namespace);
     }
 
     /** Revokes the sender's token at this node, or explains why it cannot. */

@@ -1,5 +1,6 @@
 package io.rollcall.server.protocol.v1.page;
 
+import io.rollcall.server.protocol.v1.WatchReader;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -83,6 +84,28 @@ class LogoutTest {
     }
 
     @Tag("system")
+    @Test
+    void a_logout_ends_only_the_watches_of_its_token_also_at_another_node() {
+        String otherTab = logIn("ops");
+        cluster.passSecond();
+        String token = logIn("ops");
+        LocalNode other = cluster.node("b");
+        other.register("ORDERS", "o-1");
+        try (WatchReader ending = new WatchReader(other.port(), "", token);
+                WatchReader lasting = new WatchReader(other.port(), "", otherTab)) {
+            Eventually.until(() -> ending.shown().size() + lasting.shown().size() == 2);
+
+            logOut(token).expect(200);
+            // The node checks the rights of each watcher every 6 s.
+            cluster.time.pass(Duration.ofSeconds(6));
+            other.register("ORDERS", "o-2");
+            cluster.passSecond();
+
+            Eventually.until(() -> ending.hasEnded() && lasting.shown().size() == 2);
+            assertThat(ending.shown()).containsOnlyKeys("ORDERS/o-1");
+        }
+    }
+
     @Test
     void a_node_that_was_cut_off_is_named_and_catches_up() {
         String token = logIn("ops");
