@@ -29,6 +29,7 @@ class ClusterBrowserTest extends HeadlessBrowserTest {
         node.cluster = ClusterReports.whole();
         visit("#view=cluster");
         see("#nodes td.link", "Up", "Up", "Up");
+        read("#nodes td.digest", "equal 3 s ago");
         see(".title .state", "Healthy");
         read("#heap", "Registry", "Cached answers", "MiB");
 
@@ -36,6 +37,7 @@ class ClusterBrowserTest extends HeadlessBrowserTest {
         node.state.notReady(NotReadyReason.Cause.UNREACHABLE, "no peer has answered for 10 s");
 
         see("#nodes td.link", "Not ready", "Down", "One way", "New");
+        assertThat(texts("#nodes td.digest")).hasSize(4).noneMatch(cell -> cell.contains("equal"));
         see("#picture .broken title", "a and b: broken", "a and c: broken");
         read(
                 "#problems",
@@ -138,6 +140,24 @@ class ClusterBrowserTest extends HeadlessBrowserTest {
             see(".chip", counts);
             see("#applications td.up", "3 of 14");
             see("#applications td.notes", "1 down · 1 out of service, set by an operator · " + counts[3]);
+        }
+    }
+
+    @Test
+    void the_banner_names_a_lost_raft_majority_before_the_lost_links(@TempDir Path folder) {
+        try (RaftNodes cluster = new RaftNodes(folder)) {
+            eventually(() -> assertThat(cluster.isWhole()).isTrue());
+            eventually(() -> cluster.a.persist(LocalNode.instance("DB", "db-1")));
+            open(cluster.a.url());
+
+            cluster.b.close();
+            cluster.c.close();
+
+            eventually(() -> assertThat(texts("#problem"))
+                    .singleElement()
+                    .asString()
+                    .startsWith("Node a cannot change persistent entries")
+                    .endsWith(" more"));
         }
     }
 

@@ -196,7 +196,8 @@ function Shell({ address, leave, identity, readable }) {
   const { dialog, outcome, open, close: tell } = useDialog(view);
   useKeyboard(view);
   const { node: ofNode = [], raft: ofRaft = [] } = findings.value ?? {};
-  const problems = problemsOf([...(summaries.value?.holds ?? []), ...ofNode, ...ofRaft], now);
+  // The banner shows only the first problems, and a lost Raft majority is the worst.
+  const problems = problemsOf([...ofRaft, ...(summaries.value?.holds ?? []), ...ofNode], now);
   /** @type {World} */
   const world = {
     address, registry, version: watched.version, now, identity: identity.value, verdicts, lost, marks, nodes, cluster,
