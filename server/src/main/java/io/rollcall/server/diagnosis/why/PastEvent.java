@@ -82,12 +82,16 @@ public record PastEvent(
             }
         }
         Map<List<String>, PastEvent> kept = new HashMap<>();
+        Map<String, String> lastMaintenance = new HashMap<>();
         List<PastEvent> merged = new ArrayList<>();
         for (PastEvent event : events.values().stream()
                 .sorted(Comparator.comparing(PastEvent::at))
                 .toList()) {
             List<String> change = Arrays.asList(event.id, event.says);
-            if (!event.repeats(kept.get(change))) {
+            if (!event.repeats(kept.get(change), lastMaintenance.get(event.id))) {
+                if (event.event.startsWith("MAINTENANCE_")) {
+                    lastMaintenance.put(event.id, event.event);
+                }
                 kept.put(change, event);
                 merged.add(event);
             }
@@ -95,11 +99,12 @@ public record PastEvent(
         return merged;
     }
 
-    private boolean repeats(@Nullable PastEvent earlier) {
+    /** A node that was paused or cut off records the present state of maintenance at any later time. */
+    private boolean repeats(@Nullable PastEvent earlier, @Nullable String lastMaintenance) {
         return earlier != null
                 && (EventType.isSeenByEachNode(event) || PodHistory.isOfPod(says))
                 && !node.equals(earlier.node)
-                && Duration.between(earlier.at, at).compareTo(POLL_SKEW) <= 0;
+                && (event.equals(lastMaintenance) || Duration.between(earlier.at, at).compareTo(POLL_SKEW) <= 0);
     }
 
     /** Returns the end of a sentence about the instance, with the author. */

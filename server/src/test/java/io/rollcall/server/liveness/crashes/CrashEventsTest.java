@@ -89,6 +89,25 @@ class CrashEventsTest {
     }
 
     @Test
+    void a_node_that_learns_of_maintenance_late_does_not_repeat_the_event() {
+        String rule = "?app=SHOP&id=10.0.0.9&wait=0s";
+        cluster.node("a").post("/api/v1/maintenance/on" + rule + "&take-last=true", "");
+        fleet.pass(40);
+        cluster.isolate(cluster.member("b"));
+        fleet.pass(20);
+        cluster.node("a").post("/api/v1/maintenance/off" + rule + "&force=true", "");
+        fleet.pass(40);
+        cluster.heal();
+        fleet.pass(40);
+        cluster.node("b").post("/api/v1/maintenance/on" + rule + "&take-last=true", "");
+        fleet.pass(3);
+
+        assertThat(events("kind=changed"))
+                .filteredOn(event -> event.startsWith("MAINTENANCE"))
+                .containsExactly("MAINTENANCE_STARTED", "MAINTENANCE_ENDED", "MAINTENANCE_STARTED");
+    }
+
+    @Test
     void maintenance_begins_and_ends_once_although_a_node_starts_meanwhile() {
         String rule = "?app=SHOP&id=10.0.0.9&wait=0s";
         cluster.node("a").post("/api/v1/maintenance/on" + rule + "&take-last=true", "");
