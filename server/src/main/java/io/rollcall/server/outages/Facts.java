@@ -134,7 +134,7 @@ record Facts(
         } else if (census.living() == 0 && past.loss == Loss.DROP) {
             parts.add("this node has dropped its copy of the pods");
         } else {
-            count(parts, past.expired, "expired in the last 10 min");
+            count(parts, past.expired, (listed() > 0 ? "more " : "") + "expired in the last 10 min and did not return");
         }
         if (fallback != null) {
             parts.add("callers get the instances of " + fallback.name());
