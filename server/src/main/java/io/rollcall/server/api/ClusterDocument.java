@@ -42,6 +42,7 @@ public record ClusterDocument(
         List<String> warnings,
         List<String> unsavedFiles,
         Map<String, Integer> crashDetection,
+        Map<String, List<String>> crashDetectionExamples,
         @Nullable Long stretchedProbeSeconds,
         Map<String, List<String>> unresolvedHosts,
         List<ConfigClient> configClients,

@@ -87,7 +87,8 @@ class JoinReportsTest {
     @Test
     void a_crash_of_all_own_instances_only_degrades_the_application() {
         node.register(Backends.at("ORDERS", "b-own", "10.0.0.1", 80).withLease(new LeaseTerms(1, 3)));
-        assertThat(verdictAfter(10)).isEqualTo("DEGRADED: 1 of 1 up, 1 more expired in the last 10 min and did not return");
+        assertThat(verdictAfter(10))
+                .isEqualTo("DEGRADED: 1 of 1 up, 1 more expired in the last 10 min and did not return");
     }
 
     @Test

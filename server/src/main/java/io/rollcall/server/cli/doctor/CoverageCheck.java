@@ -2,6 +2,7 @@ package io.rollcall.server.cli.doctor;
 
 import io.rollcall.server.feature.Finding;
 import io.rollcall.server.liveness.crashes.PortCoverage;
+import io.rollcall.server.platform.logging.Words;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,11 +46,13 @@ record CoverageCheck(List<RunningNode> nodes) implements Check {
     private static Optional<Finding> note(RunningNode node, PortCoverage gap, String cause, String advice) {
         Map<String, Integer> counts = node.cluster().crashDetection();
         int all = counts.values().stream().mapToInt(Integer::intValue).sum();
+        List<String> examples = node.cluster().crashDetectionExamples().getOrDefault(gap.label(), List.of());
+        String names = examples.isEmpty() ? "" : " Examples: " + Words.printable(String.join(", ", examples)) + ".";
         return Optional.ofNullable(counts.get(gap.label()))
                 .filter(count -> count > 0)
                 .map(count -> Finding.note(
                         "Node " + node.name() + " has no fast crash detection for " + count + " of its " + all
-                                + (all == 1 ? " instance: " : " instances: ") + cause + ".",
+                                + (all == 1 ? " instance: " : " instances: ") + cause + "." + names,
                         advice));
     }
 }

@@ -104,7 +104,8 @@ public record PastEvent(
         return earlier != null
                 && (EventType.isSeenByEachNode(event) || PodHistory.isOfPod(says))
                 && !node.equals(earlier.node)
-                && (event.equals(lastMaintenance) || Duration.between(earlier.at, at).compareTo(POLL_SKEW) <= 0);
+                && (event.equals(lastMaintenance)
+                        || Duration.between(earlier.at, at).compareTo(POLL_SKEW) <= 0);
     }
 
     /** Returns the end of a sentence about the instance, with the author. */

@@ -391,7 +391,12 @@ public final class CrashDetector implements AutoCloseable {
 
     /** Counts the instances of this home by {@link PortCoverage#label}; empty if detection is off. */
     public Map<String, Integer> coverage() {
-        return isOn(config) ? coverage.byLabel() : Map.of();
+        return isOn(config) ? coverage.current().byLabel() : Map.of();
+    }
+
+    /** A few instances for each count of {@link #coverage} but the covered ones. */
+    public Map<String, ? extends Set<InstanceKey>> coverageExamples() {
+        return isOn(config) ? coverage.current().examples() : Map.of();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.rollcall.server.platform.access;
 
-import java.util.function.BooleanSupplier;
 import io.rollcall.client.loop.Loop;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.StoredName;
@@ -12,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Recognises callers by their {@code Authorization} header, according to the current access file. Thread-safe. */

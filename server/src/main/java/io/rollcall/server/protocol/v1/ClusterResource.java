@@ -97,6 +97,7 @@ public record ClusterResource(NodeContext node) {
                 warnings(report, access),
                 node.unsavedFiles().all(),
                 node.liveness().crashes().coverage(),
+                coverageExamples(mayRead),
                 node.liveness().crashes().stretchedIntervalSeconds(),
                 unresolvedHosts(),
                 showsCallers ? report.configClients() : List.of(),
@@ -114,6 +115,20 @@ public record ClusterResource(NodeContext node) {
                         .toList(),
                 readsAll ? node.sharedSettings() : Map.of(),
                 new TreeMap<>(view.counters()));
+    }
+
+    private Map<String, List<String>> coverageExamples(Predicate<Namespace> mayRead) {
+        Map<String, List<String>> names = new TreeMap<>();
+        node.liveness()
+                .crashes()
+                .coverageExamples()
+                .forEach((state, keys) -> names.put(
+                        state,
+                        keys.stream()
+                                .filter(key -> mayRead.test(Namespace.of(key)))
+                                .map(key -> key.app() + " " + key.id())
+                                .toList()));
+        return names;
     }
 
     private Map<String, List<String>> unresolvedHosts() {

@@ -410,7 +410,10 @@ class CrashDetectorTest {
         assertThat(node.ports.connects()).isEqualTo(2);
 
         assertThat(CommandRun.at(node, "doctor").out())
-                .contains("no fast crash detection for 2 of its 6 instances: health.allow", "know of no problem");
+                .contains(
+                        "no fast crash detection for 2 of its 6 instances: health.allow",
+                        "address. Examples: LOOPBACK 127.0.0.1, NAT 10.0.1.1.",
+                        "know of no problem");
     }
 
     @Test

@@ -89,6 +89,7 @@ class CrashEventsTest {
     }
 
     @Test
+    @Tag("system")
     void a_node_that_learns_of_maintenance_late_does_not_repeat_the_event() {
         String rule = "?app=SHOP&id=10.0.0.9&wait=0s";
         cluster.node("a").post("/api/v1/maintenance/on" + rule + "&take-last=true", "");

@@ -1,10 +1,10 @@
 package io.rollcall.server.platform.http.guard;
 
-import io.rollcall.server.platform.access.Credentials;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.access.AccessFile;
 import io.rollcall.server.platform.access.AuditedChange;
+import io.rollcall.server.platform.access.Credentials;
 import io.rollcall.server.platform.access.Identity;
 import io.rollcall.server.platform.access.Login;
 import io.rollcall.server.platform.access.LoginTokens;

@@ -1,6 +1,5 @@
 package io.rollcall.server.protocol.v1.page;
 
-import io.rollcall.server.protocol.v1.WatchReader;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +9,7 @@ import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.node.VirtualNode;
 import io.rollcall.server.platform.access.proof.Logouts;
 import io.rollcall.server.platform.http.AccessList;
+import io.rollcall.server.protocol.v1.WatchReader;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
 import java.io.IOException;
@@ -85,6 +85,7 @@ class LogoutTest {
 
     @Tag("system")
     @Test
+    @Tag("system")
     void a_logout_ends_only_the_watches_of_its_token_also_at_another_node() {
         String otherTab = logIn("ops");
         cluster.passSecond();

@@ -52,8 +52,8 @@ function nodes(cluster, summaries) {
     { title: "Writes to get", name: "number",
       cell: ({ isSelf, node }) => (node && !isSelf ? number(node.behind) : NONE) },
     { title: "Writes to send", name: "number", cell: ({ peer }) => (peer ? number(peer.queued) : NONE) },
-    { title: "Checksum", name: "digest", cell: ({ peer }) =>
-      (peer?.link === "UP" && peer.digest.result ? [peer.digest.result, " ", quiet(ago(peer.digest.millisAgo))] : NONE) },
+    { title: "Checksum", name: "digest", cell: ({ peer }) => (peer?.link === "UP" && peer.digest.result
+      ? [peer.digest.result, " ", quiet(ago(peer.digest.millisAgo))] : NONE) },
   ];
   return card("nodes", "Nodes", cluster.alone ? "This node runs alone." : printable(cluster.mesh.summary),
     h("div", { class: "beside" }, picture(members, summaries), table(columns, members, ({ name }) => name)),
