@@ -32,7 +32,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Confined to the loop.
  */
 final class Following implements RegistryWatch.Owner, Demand.Supply {
-
     private static final SafeLog log = SafeLog.of(Following.class);
 
     /** The longest time for which the client delays polling while it has no live watch. */
@@ -95,13 +94,8 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
         this.demand = demand;
         this.servers = new WatchServers(servers, settings.calls().retry(), environment.random());
         this.search = new ServerSearch(servers, environment, loop, snapshotLimit, this::moveTo);
-        this.loader = new NameLoader(
-                servers,
-                environment.transport(),
-                loop,
-                demand.loadTime(),
-                snapshotLimit,
-                new MissingNames(demand, cache, poller));
+        MissingNames missing = new MissingNames(demand, cache, poller);
+        this.loader = new NameLoader(servers, environment.transport(), loop, demand.loadTime(), snapshotLimit, missing);
         this.poller = poller;
         this.loop = loop;
         this.settings = settings;
@@ -181,8 +175,7 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
 
     private void startPolling() {
         if (opening != null && opening.stream.age().compareTo(POLLING_DELAY.dividedBy(2)) > 0) {
-            // Mark the server as failed. Otherwise the poller would wait for the server that has not answered the
-            // watch.
+            // Otherwise the poller would wait for the same unresponsive server.
             servers.silent(opening.server(), loop.nanos());
         }
         poller.resume();
@@ -205,10 +198,7 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
         loop.execute(poller::hurry);
     }
 
-    /**
-     * Tries a watch again at a server that has resumed answering. The server may have been replaced by one that
-     * supports watches.
-     */
+    /** Tries a watch again at a server that responds again: its replacement may support watches. */
     void serverAnswers(ServerAddress server) {
         if (servers.mayHaveChanged(server, loop.nanos())) {
             pause.cancel();
@@ -229,7 +219,7 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
     void restart() {
         RegistryWatch newest = opening != null ? opening : live;
         if (newest != null) {
-            countFailure(newest, Duration.ZERO);
+            servers.failed(newest.stream, Duration.ZERO, loop.nanos());
         }
         startWithSnapshot();
     }
@@ -302,21 +292,13 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
     }
 
     private void noteFailure(RegistryWatch watch, String why, Duration retryAfter) {
-        int failures = countFailure(watch, retryAfter);
+        int failures = servers.failed(watch.stream, retryAfter, loop.nanos());
         String message = "the watch on server {} ended: {}";
         if (watch == live) {
             log.info(message, watch.server(), why);
         } else {
             log.failure(failures, message, watch.server(), why);
         }
-    }
-
-    /** Returns the number of consecutive failures at the server. */
-    private int countFailure(RegistryWatch watch, Duration retryAfter) {
-        if (watch.stream.isStable()) {
-            servers.stable(watch.server());
-        }
-        return servers.failed(watch.server(), retryAfter, loop.nanos());
     }
 
     private void end(RegistryWatch watch) {

@@ -49,7 +49,7 @@ final class OwnInstance {
         Registrar other = current.compareAndExchange(null, created);
         if (other != null) {
             throw new IllegalStateException(
-                    "this client already has the instance " + other.key() + "; deregister it first");
+                    "this client already has the instance " + other.key + "; deregister it first");
         }
         return onLoop(() -> cancelled.thenCompose(nothing -> created.start()));
     }
@@ -112,7 +112,7 @@ final class OwnInstance {
 
     private CompletableFuture<Void> end(Registrar registrar, Consumer<Registrar> how) {
         ending.add(registrar);
-        cancelled = CompletableFuture.allOf(cancelled, registrar.ended().thenRun(() -> ending.remove(registrar)));
+        cancelled = CompletableFuture.allOf(cancelled, registrar.ended.thenRun(() -> ending.remove(registrar)));
         how.accept(registrar);
         return cancelled;
     }

@@ -1,5 +1,6 @@
 package io.rollcall.client;
 
+import io.rollcall.client.internal.Alarm;
 import io.rollcall.client.internal.EventCounter;
 import io.rollcall.client.internal.Supervisor;
 import io.rollcall.client.internal.servers.Delays;
@@ -21,8 +22,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,14 +33,18 @@ import org.jspecify.annotations.Nullable;
 final class Registrar {
     private static final SafeLog log = SafeLog.of(Registrar.class);
 
-    private final InstanceKey key;
+    final InstanceKey key;
+
+    /** Completes after {@link #stop}, when a server has responded or none could be reached. */
+    final CompletableFuture<Void> ended = new CompletableFuture<>();
+
     private final DesiredRegistration registration;
     private final Failover failover;
     private final Supervisor loop;
     private final Backoff retry;
-    private final RandomGenerator random;
+    private final ClientEnvironment environment;
     private final EventCounter events;
-    private final CompletableFuture<Void> cancelled = new CompletableFuture<>();
+    private final Alarm nextStep;
     private final Queue<OverrideChange> overrides = new ArrayDeque<>();
     /** The answers that running reads, drains and undrains wait for. */
     private final List<CompletableFuture<RegistryReply>> awaited = new ArrayList<>();
@@ -51,7 +56,6 @@ final class Registrar {
     private boolean mayHaveLease;
 
     private int failuresInARow;
-    private Loop.Timer timer = () -> {};
 
     /** @param status null removes the override */
     private record OverrideChange(@Nullable InstanceStatus status, CompletableFuture<Void> done) {}
@@ -68,15 +72,11 @@ final class Registrar {
         this.failover = failover;
         this.loop = loop;
         this.retry = retry;
-        this.random = environment.random();
+        this.environment = environment;
         this.events = events;
+        this.nextStep = new Alarm(loop, this::step);
     }
 
-    InstanceKey key() {
-        return key;
-    }
-
-    /** The status that the instance reports. */
     InstanceStatus status() {
         return registration.instance().status();
     }
@@ -134,10 +134,7 @@ final class Registrar {
         }
     }
 
-    /**
-     * Cancels the lease. Waits for a running registration first: if it arrived after the cancellation, it would
-     * register the instance again.
-     */
+    /** Cancels the lease after a running registration, which could otherwise arrive later and restore it. */
     void stop() {
         if (!stopping) {
             stopping = true;
@@ -155,14 +152,9 @@ final class Registrar {
         stop();
     }
 
-    /** Completes after {@link #stop}, when a server has answered or none could be reached. */
-    CompletableFuture<Void> ended() {
-        return cancelled;
-    }
-
     /** Goes on after a task threw. The {@link Failover} has abandoned all requests, which now count as failed. */
     void restart() {
-        if (!cancelled.isDone()) {
+        if (!ended.isDone()) {
             busy = false;
             retryLater("renewing", Supervisor.TASK_FAILED);
         }
@@ -178,7 +170,7 @@ final class Registrar {
         if (busy) {
             return;
         }
-        timer.cancel();
+        nextStep.cancel();
         if (stopping) {
             cancel();
         } else if (!registration.isAccepted()) {
@@ -210,7 +202,7 @@ final class Registrar {
     }
 
     private Failover.Owner owner() {
-        return new Failover.Owner(registration.instance().lastDirtyTimestamp(), cancelled::isDone);
+        return new Failover.Owner(registration.instance().lastDirtyTimestamp(), ended::isDone);
     }
 
     private void register() {
@@ -255,29 +247,26 @@ final class Registrar {
         Instance accepted = registration.renewable();
         if (stopping || accepted == null) {
             afterwards.run();
-            return;
+        } else {
+            sendRenewal(accepted, reply -> afterwards.run());
         }
+    }
+
+    private void sendRenewal(Instance instance, Consumer<RegistryReply> afterwards) {
         busy = true;
-        failover.send(renewalOf(accepted), reply -> {
+        failover.send(new RegistryRequest.Renew(key, instance.status(), instance.lastDirtyTimestamp()), reply -> {
             busy = false;
             if (reply instanceof RegistryReply.Accepted) {
                 events.renewals.increment();
             }
-            afterwards.run();
+            afterwards.accept(reply);
         });
-    }
-
-    private RegistryRequest renewalOf(Instance instance) {
-        return new RegistryRequest.Renew(key, instance.status(), instance.lastDirtyTimestamp());
     }
 
     private void renew() {
         long sentAt = loop.nanos();
-        busy = true;
-        failover.send(renewalOf(registration.instance()), reply -> {
-            busy = false;
+        sendRenewal(registration.instance(), reply -> {
             if (reply instanceof RegistryReply.Accepted) {
-                events.renewals.increment();
                 succeeded(sentAt);
             } else if (reply instanceof RegistryReply.Unknown) {
                 registerAgain("the server does not know it", 0);
@@ -303,7 +292,7 @@ final class Registrar {
             step();
         } else {
             Duration wait = interval().minusNanos(loop.nanos() - sentAt);
-            stepAfter(wait.isNegative() ? Duration.ZERO : wait);
+            nextStep.set(wait.isNegative() ? Duration.ZERO : wait);
         }
     }
 
@@ -318,19 +307,14 @@ final class Registrar {
             return;
         }
         failuresInARow++;
-        Duration wait = Delays.after(Delays.atMost(retry, interval()), failuresInARow, random);
+        Duration wait = Delays.after(Delays.atMost(retry, interval()), failuresInARow, environment.random());
         log.failure(failuresInARow, "{} {} failed, retrying in {} ms: {}", what, key, wait.toMillis(), cause);
-        stepAfter(wait);
-    }
-
-    private void stepAfter(Duration wait) {
-        timer.cancel();
-        timer = loop.after(wait, this::step);
+        nextStep.set(wait);
     }
 
     private void cancel() {
         if (!mayHaveLease) {
-            cancelled.complete(null);
+            ended.complete(null);
             return;
         }
         busy = true;
@@ -341,7 +325,7 @@ final class Registrar {
             } else {
                 log.warn("could not cancel {}; its lease expires by itself: {}", key, failover.causes());
             }
-            cancelled.complete(null);
+            ended.complete(null);
         });
     }
 

@@ -95,11 +95,12 @@ public final class WatchServers {
     }
 
     /** Returns the number of consecutive failures. The server may have requested a delay {@code atLeast}. */
-    public int failed(ServerAddress server, Duration atLeast, long nowNanos) {
+    public int failed(OpenWatch watch, Duration atLeast, long nowNanos) {
+        ServerAddress server = watch.server();
         tried.remove(server);
         tried.add(server);
         Block before = blocks.get(server);
-        int failures = before == null ? 1 : before.failures + 1;
+        int failures = before == null || watch.isStable() ? 1 : before.failures + 1;
         long requested = Math.min(atLeast.toNanos(), RECHECK_INTERVAL.toNanos());
         long wait = Math.max(Delays.after(retry, failures, random).toNanos(), requested);
         blocks.put(server, new Block(failures, nowNanos, nowNanos + wait));
