@@ -1,5 +1,7 @@
 package io.rollcall.raft.engine;
 
+import io.rollcall.raft.disk.DiskWatch;
+import io.rollcall.raft.disk.Failures;
 import io.rollcall.raft.engine.EntryMachine.Cut;
 import io.rollcall.raft.entry.SnapshotFile;
 import io.rollcall.raft.log.DurableFile;
@@ -11,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.FileInfo;
@@ -18,12 +21,15 @@ import org.apache.ratis.statemachine.SnapshotRetentionPolicy;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.apache.ratis.util.MD5FileUtil;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Takes snapshots without blocking the apply thread: it copies the references to the entries under the machine's lock,
  * and writes the file while writes continue. Not thread-safe, except for {@link #taken}.
  */
 public final class Snapshotter {
+    private static final Logger log = LoggerFactory.getLogger(Snapshotter.class);
     private static final Duration RETRY_DELAY = Duration.ofMinutes(1);
     private static final Duration INTERVAL = Duration.ofHours(1);
 
@@ -59,11 +65,26 @@ public final class Snapshotter {
         Files.deleteIfExists(part);
     }
 
-    public void postpone(long nowNanos) {
-        notBeforeNanos = nowNanos + RETRY_DELAY.toNanos();
+    /** Takes a snapshot if one is due and the disk has room. After a failure, it logs the cause and pauses. */
+    public void takeIfDue(Engine engine, DiskWatch disk, LongSupplier nanos) {
+        if (!isDue(engine, nanos.getAsLong()) || disk.disk().isNearlyFull()) {
+            return;
+        }
+        try {
+            take(engine, disk.disk(), nanos.getAsLong());
+        } catch (IOException | RuntimeException failed) {
+            if (Failures.isBug(failed)) {
+                log.error("taking a snapshot of the persistent entries failed", failed);
+            } else {
+                log.warn(
+                        "no snapshot of the persistent entries, so their log grows; the next try is in a minute: {}",
+                        Failures.reason(failed));
+            }
+            notBeforeNanos = nanos.getAsLong() + RETRY_DELAY.toNanos();
+        }
     }
 
-    public boolean isDue(Engine engine, long nowNanos) {
+    private boolean isDue(Engine engine, long nowNanos) {
         EntryMachine machine = engine.machine();
         long behind = machine.appliedIndex() - machine.snapshotIndex();
         boolean isPossible = behind > 0 && machine.appliedBytes() > 0 && nowNanos - notBeforeNanos >= 0;
@@ -108,9 +129,9 @@ public final class Snapshotter {
     /** The engine's own request for a snapshot purges nothing unless an entry was applied after the last snapshot. */
     private static void purge(EntryMachine machine) throws IOException {
         machine.getStateMachineStorage().cleanupOldSnapshots(KEEP_TWO);
-        RaftLog log =
+        RaftLog raftLog =
                 machine.getServer().join().getDivision(machine.getGroupId()).getRaftLog();
-        CompletableFuture<?> unused = log.purge(machine.snapshotIndex());
+        CompletableFuture<?> unused = raftLog.purge(machine.snapshotIndex());
     }
 
     private static void requireRoom(StoreStatus.Disk disk, long bytes) throws IOException {

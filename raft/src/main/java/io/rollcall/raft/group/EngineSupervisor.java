@@ -92,7 +92,6 @@ public final class EngineSupervisor implements EntryMachine.Listener, AutoClosea
     /** Last term of the earlier engines; empty before the first one. */
     private OptionalLong lastVotedTerm = OptionalLong.empty();
 
-    /** Whether this member has shown all entries that were committed before its start. */
     private volatile boolean confirmed;
 
     /** Whether the last engine closed because the group has removed this member. */
@@ -157,7 +156,6 @@ public final class EngineSupervisor implements EntryMachine.Listener, AutoClosea
         confirmed = true;
     }
 
-    /** The group as this member sees it. */
     public GroupView view() {
         long index = appliedIndex();
         Optional<MemberWatch> members = engine().map(Engine::members);
@@ -283,10 +281,10 @@ public final class EngineSupervisor implements EntryMachine.Listener, AutoClosea
     /** Stops an engine that closed by itself or after a failed write, and starts another one unless data is damaged. */
     private void stop(Engine running, Optional<String> failure) {
         boolean failed = lifecycle.state() == State.FAILED;
-        Optional<Leader> leader = failed || failure.isPresent()
-                ? Optional.empty()
-                : GroupSurvey.run(settings, running).leaderWithout(settings.self());
-        boolean isRemoved = leader.isPresent() || (!failed && failure.isEmpty() && running.isRemoved());
+        boolean isIntact = !failed && failure.isEmpty();
+        Optional<Leader> leader =
+                isIntact ? GroupSurvey.run(settings, running).leaderWithout(settings.self()) : Optional.empty();
+        boolean isRemoved = leader.isPresent() || (isIntact && running.isRemoved());
         engine.set(null);
         running.close();
         restoredIndex = Math.max(restoredIndex, running.machine().appliedIndex());
@@ -317,20 +315,7 @@ public final class EngineSupervisor implements EntryMachine.Listener, AutoClosea
         diskCheck.run(running.group().leaderId().orElse(null), running.group().unwrittenIndex());
         reconnector.check(running, loop.nanos());
         running.refreshCertificates();
-        if (snapshotter.isDue(running, loop.nanos()) && !disk.disk().isNearlyFull()) {
-            try {
-                snapshotter.take(running, disk.disk(), loop.nanos());
-            } catch (IOException | RuntimeException failed) {
-                if (Failures.isBug(failed)) {
-                    log.error("taking a snapshot of the persistent entries failed", failed);
-                } else {
-                    log.warn(
-                            "no snapshot of the persistent entries, so their log grows; the next try is in a minute: {}",
-                            Failures.reason(failed));
-                }
-                snapshotter.postpone(loop.nanos());
-            }
-        }
+        snapshotter.takeIfDue(running, disk, loop::nanos);
     }
 
     public CompletableFuture<Long> snapshot() {
