@@ -209,11 +209,12 @@ public final class CrashDetector implements AutoCloseable {
                 requests.forget(instance);
                 instance.target = null;
             } else if (instance.follow(listed, isHome(listed.lease()), settings, round.now)) {
-                watchClaims(instance, null);
+                instance.watchClaims(requests.claims, null);
             }
             InstancePort target = instance.target;
             instance.isDirect = target != null && connects.isDirect(target, instance.source);
-            watchClaims(instance, target != null && target.address().equals(instance.source) ? target : null);
+            instance.watchClaims(
+                    requests.claims, target != null && target.address().equals(instance.source) ? target : null);
             ClientConnection connection = instance.isDirect ? instance.connection : null;
             ConnectionUsers.move(instance, connection, requests);
             instance.evidence.follow(connection, round.now);
@@ -239,15 +240,6 @@ public final class CrashDetector implements AutoCloseable {
                         .otherHome(lease)
                         .filter(replica.self()::equals)
                         .isPresent();
-    }
-
-    private void watchClaims(TrackedInstance instance, @Nullable InstancePort port) {
-        if (port == null && instance.claims != null) {
-            requests.claims.release(instance.claims);
-            instance.claims = null;
-        } else if (port != null && instance.claims == null && !port.address().isLoopbackAddress()) {
-            instance.claims = requests.claims.watch(Namespace.of(instance.key), port);
-        }
     }
 
     /** Notes a missed renewal and a reused address, and returns when to check again. */

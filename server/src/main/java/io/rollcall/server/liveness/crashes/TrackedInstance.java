@@ -2,6 +2,7 @@ package io.rollcall.server.liveness.crashes;
 
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.client.wire.EncodedInstance;
+import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.record.ProcessMatch;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.ReplicaSettings;
@@ -128,6 +129,16 @@ final class TrackedInstance {
             evidence.reset(now);
         }
         return isChanged;
+    }
+
+    /** Starts to watch who else registers this port, or stops if it is null. */
+    void watchClaims(PortClaims all, @Nullable InstancePort port) {
+        if (port == null && claims != null) {
+            all.release(claims);
+            claims = null;
+        } else if (port != null && claims == null && !port.address().isLoopbackAddress()) {
+            claims = all.watch(Namespace.of(key), port);
+        }
     }
 
     synchronized long heardAt() {
