@@ -1,56 +1,30 @@
 package io.rollcall.server.node;
 
-import io.rollcall.client.loop.Loop;
 import io.rollcall.client.tls.CertificateNames;
 import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.peer.ClusterView;
-import io.rollcall.replication.record.NodeId;
 import io.rollcall.server.api.http.ProblemMapper;
 import io.rollcall.server.cluster.ClusterReport;
-import io.rollcall.server.cluster.DeliveryPeers;
-import io.rollcall.server.cluster.OwnStanding;
 import io.rollcall.server.cluster.Peers;
-import io.rollcall.server.cluster.PollerExchange;
-import io.rollcall.server.cluster.ReceiptRelay;
 import io.rollcall.server.cluster.StartSequence;
 import io.rollcall.server.cluster.settings.IneffectiveSetting;
 import io.rollcall.server.cluster.settings.SharedValue;
 import io.rollcall.server.feature.Feature;
-import io.rollcall.server.feature.NodeContext;
-import io.rollcall.server.liveness.ClusterLiveness;
-import io.rollcall.server.liveness.HoldFile;
-import io.rollcall.server.maintenance.Maintenance;
 import io.rollcall.server.outages.OutageFile;
-import io.rollcall.server.outages.Outages;
 import io.rollcall.server.platform.Environment;
-import io.rollcall.server.platform.Pauses;
 import io.rollcall.server.platform.access.AccessControl;
 import io.rollcall.server.platform.config.Config;
 import io.rollcall.server.platform.config.InvalidConfigException;
 import io.rollcall.server.platform.config.Keys;
 import io.rollcall.server.platform.discovery.AddressFile;
-import io.rollcall.server.platform.discovery.PeerHosts;
-import io.rollcall.server.platform.files.UnsavedFiles;
-import io.rollcall.server.platform.http.AbandonedWrites;
-import io.rollcall.server.platform.http.HttpPorts;
 import io.rollcall.server.platform.http.HttpServer;
 import io.rollcall.server.platform.http.NotReadyReason;
-import io.rollcall.server.platform.http.connections.Connections;
-import io.rollcall.server.platform.http.connections.HandshakeQueue;
-import io.rollcall.server.platform.http.route.RequestTimes;
 import io.rollcall.server.platform.http.route.Route;
-import io.rollcall.server.platform.http.workers.Workers;
 import io.rollcall.server.platform.issuers.Issuers;
 import io.rollcall.server.platform.measurement.MetricPage;
-import io.rollcall.server.platform.tls.CertificateWarnings;
-import io.rollcall.server.platform.tls.TlsFiles;
 import io.rollcall.server.platform.tls.TlsReport;
 import io.rollcall.server.registry.EurekaPeerRequests.Sender;
 import io.rollcall.server.registry.RegistryCore;
-import io.rollcall.server.registry.read.IdleRecompressor;
-import io.rollcall.server.registry.restart.RestartGrace;
-import io.rollcall.server.registry.watch.DeliveryTracker;
-import io.rollcall.server.registry.watch.WatchHub;
 import java.io.IOException;
 import java.net.BindException;
 import java.util.ArrayList;
@@ -58,44 +32,20 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** One registry server: a {@link RegistryCore}, the store of persistent entries, an HTTP port and the {@link Feature}s. */
-public final class Node implements NodeContext, AutoCloseable {
+public final class Node extends NodeServices implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Node.class);
 
-    private final Config config;
-    private final Environment environment;
-    private final NodeClock clock;
-    private final Pauses pauses;
-    private final RegistryCore core;
-    private final DeliveryTracker deliveries;
-    private final DeliveryPeers deliveryPeers;
-    private final PollerExchange pollers;
-    private final ReceiptRelay receipts;
-    private final OwnStanding standing;
-    private final TlsFiles tls;
-    private final Optional<Issuers> issuers;
-    private final CertificateWarnings certificates;
-    private final HttpPorts http;
-    private final Persistence persistence;
-    private final HeapShortage shortage;
-    private final IdleRecompressor recompressor;
     private final List<Feature> features;
     /** The part of each feature, in the same order. */
     private final List<Feature.Part> parts;
 
     private final Peers peers;
-    private final UnsavedFiles unsaved = new UnsavedFiles();
-    private final RestartGrace grace;
-    private final ClusterLiveness liveness;
-    private final Outages outages;
-    private final Maintenance maintenance;
-
     private final StartSequence sequence;
     private final Restart restart;
     private final Referral referral;
@@ -110,85 +60,8 @@ public final class Node implements NodeContext, AutoCloseable {
      * @throws InvalidConfigException if a feature rejects the configuration, or a file that it names is unusable
      */
     public Node(Config config, Environment environment, List<Feature> features) {
-        Features.validate(features, config);
-        checkStorage(config);
-        this.config = config;
-        this.environment = environment;
+        super(validated(config, features), environment);
         this.features = Features.on(features, config);
-        Loop clockLoop = environment.loop("registry-clock");
-        Loop entryLoop = environment.loop("persistent-entries");
-        Loop watchLoop = environment.loop("watches");
-        core = RegistryCore.create(
-                config,
-                new NodeId(config.get(Keys.NAME), environment.wall().millis()),
-                new RegistryCore.Inputs(
-                        environment.wall(),
-                        environment::nanos,
-                        environment.random(),
-                        entryLoop,
-                        watchLoop,
-                        environment.watchInterval(WatchHub.ROUND_INTERVAL),
-                        environment.heapBytes()),
-                this::trusts,
-                this::mayBeRead);
-        outages = new Outages(core, config, environment.wall(), this::peers);
-        pauses = new Pauses(environment::nanos);
-        clock = new NodeClock(clockLoop, core.replica().expiry(), pauses, this::check);
-        standing = new OwnStanding(core::announce);
-        receipts = new ReceiptRelay(core.watches().receipts(), this::peers, watchLoop);
-        Loop listLoop = environment.loop("last-list");
-        pollers = new PollerExchange(config, core.watches().pollers(), this::peers, listLoop, unsaved);
-        deliveryPeers = new DeliveryPeers(this::peers, pollers, environment::nanos);
-        deliveries = new DeliveryTracker(
-                core.watches(),
-                core.source(),
-                deliveryPeers,
-                watchLoop,
-                environment.random().nextLong());
-        recompressor = new IdleRecompressor(core.reader().eureka(), environment.loop("quiet-view"));
-        shortage = new HeapShortage(core.budget(), core.replica().shortfall());
-        persistence = new Persistence(config, environment, core, entryLoop);
-        tls = TlsFiles.open(config);
-        certificates = new CertificateWarnings(config, environment.wall(), this::ownHosts);
-        certificates.follow(Keys.TLS_CERTIFICATES_FILE, tls::chain);
-        certificates.follow(Keys.TLS_TRUSTED_FILE, tls::authorities);
-        tls.clientAuthorities().ifPresent(file -> certificates.follow(Keys.TLS_CLIENT_TRUSTED_FILE, file::inUse));
-        certificates.follow(
-                Keys.RAFT_CERTIFICATES_FILE, () -> persistence.certificates().chain());
-        certificates.follow(
-                Keys.RAFT_TRUSTED_FILE, () -> persistence.certificates().authorities());
-        issuers = Issuers.open(config, environment, unsaved);
-        http = new HttpPorts(
-                config,
-                environment.httpTuning(),
-                new RequestTimes(),
-                new Connections(config, tls, new HandshakeQueue(environment, () -> issuers.filter(Issuers::isBehind)
-                        .isPresent())),
-                core.budget(),
-                new Workers(config),
-                this,
-                new AbandonedWrites(pauses, environment::nanos),
-                config.get(Keys.ACCESS_FILE)
-                        .map(file -> AccessControl.open(
-                                file,
-                                config,
-                                environment,
-                                app -> reader().isOwnOrLent(app),
-                                core.budget(),
-                                issuers.orElse(null)))
-                        .orElse(null));
-
-        AccessControl access = http.access();
-        if (access != null) {
-            core.registry().permissions().enforce(access);
-        }
-
-        grace = new RestartGrace(config, environment::nanos);
-        Optional<HoldFile> holdFile = config.get(Keys.REMEMBER)
-                ? Optional.of(new HoldFile(config.nodeFile("holds"), this::flushList))
-                : Optional.empty();
-        liveness = new ClusterLiveness(core, config, environment, this::peers, standing, pauses, holdFile, unsaved);
-        maintenance = new Maintenance(core, config, environment, this::peers, deliveries, liveness.signs(), unsaved);
         parts = this.features.stream().map(feature -> feature.open(this)).toList();
         peers = parts.stream()
                 .flatMap(part -> part.peers().stream())
@@ -212,6 +85,12 @@ public final class Node implements NodeContext, AutoCloseable {
         server = http.mainServer(endpoints, core.watches()::end);
     }
 
+    private static Config validated(Config config, List<Feature> features) {
+        Features.validate(features, config);
+        checkStorage(config);
+        return config;
+    }
+
     /**
      * Checks the settings of the Raft store and the data directory, as the start does. Changes nothing.
      *
@@ -222,7 +101,8 @@ public final class Node implements NodeContext, AutoCloseable {
         new SettingsOnDisk(config).requireOwnData();
     }
 
-    private void flushList() {
+    @Override
+    void flushList() {
         restart.flushList();
     }
 
@@ -303,8 +183,8 @@ public final class Node implements NodeContext, AutoCloseable {
         readiness.watch();
     }
 
-    /** Runs all periodic checks once a second, so that they share one wake-up, store status and cluster view. */
-    private void check() {
+    @Override
+    void check() {
         core.publisher().expireChanges();
         core.watches().callers().trim();
         core.reader().trim();
@@ -334,13 +214,9 @@ public final class Node implements NodeContext, AutoCloseable {
         return pauses.isRecovering() || !isSynchronized() || standing.mayBeCutOff();
     }
 
-    private boolean trusts(Sender sender) {
+    @Override
+    boolean trusts(Sender sender) {
         return parts.stream().anyMatch(part -> part.trusts(sender));
-    }
-
-    /** The hosts by which the key {@code peers} calls this node. Blocks. */
-    private Set<String> ownHosts() {
-        return PeerHosts.ownHosts(environment.hosts(), report().sources(), config.bindAddress(), port());
     }
 
     @Override
@@ -394,31 +270,6 @@ public final class Node implements NodeContext, AutoCloseable {
         return restart.isSettled() && hasCopiedAll();
     }
 
-    @Override
-    public RestartGrace grace() {
-        return grace;
-    }
-
-    @Override
-    public ClusterLiveness liveness() {
-        return liveness;
-    }
-
-    @Override
-    public Outages outages() {
-        return outages;
-    }
-
-    @Override
-    public Maintenance maintenance() {
-        return maintenance;
-    }
-
-    @Override
-    public UnsavedFiles unsavedFiles() {
-        return unsaved;
-    }
-
     /** Whether the node has what other servers and its Raft log can give it, or has waited for that long enough. */
     private boolean hasCopiedAll() {
         // Each read passes here, so the loop creates no iterator.
@@ -442,56 +293,6 @@ public final class Node implements NodeContext, AutoCloseable {
     /** The routes of the main port. */
     public List<Route> routes() {
         return server.routes();
-    }
-
-    @Override
-    public Config config() {
-        return config;
-    }
-
-    @Override
-    public Environment environment() {
-        return environment;
-    }
-
-    @Override
-    public RegistryCore core() {
-        return core;
-    }
-
-    @Override
-    public DeliveryTracker deliveries() {
-        return deliveries;
-    }
-
-    @Override
-    public ReceiptRelay receipts() {
-        return receipts;
-    }
-
-    @Override
-    public OwnStanding standing() {
-        return standing;
-    }
-
-    @Override
-    public Optional<Issuers> issuers() {
-        return issuers;
-    }
-
-    @Override
-    public TlsFiles tls() {
-        return tls;
-    }
-
-    @Override
-    public CertificateWarnings certificates() {
-        return certificates;
-    }
-
-    @Override
-    public HttpPorts http() {
-        return http;
     }
 
     @Override
