@@ -69,10 +69,7 @@ public final class CheckScheduler {
     /** Checks that are due and wait because {@code health.parallel} dials are running. */
     private final Queue<ScheduledDial> waiting = new ArrayDeque<>();
 
-    /**
-     * Checks that wait for a look-up. Look-ups have their own limit, so a DNS that hangs delays no check of an IP
-     * address.
-     */
+    /** Checks that wait for a look-up. These have their own limit, so a hanging DNS delays no check of an IP address. */
     private final Queue<ScheduledDial> unresolved = new ArrayDeque<>();
 
     private final Set<EntryCheck> awaitingFirstDial = new HashSet<>();
@@ -93,11 +90,7 @@ public final class CheckScheduler {
 
     private final Map<String, Long> counters = new ConcurrentHashMap<>();
 
-    /**
-     * One scheduled attempt of a health check.
-     *
-     * @param found the addresses of the entry's host; null until they have been looked up
-     */
+    /** @param found the addresses of the entry's host; null until they have been looked up */
     private record ScheduledDial(EntryCheck entry, long number, @Nullable List<InetAddress> found) {}
 
     /** @param readyNodes names of the nodes that share the checks; called before each dial, so it must not block */
@@ -119,9 +112,8 @@ public final class CheckScheduler {
         this.self = self;
         this.readyNodes = readyNodes;
         this.healthStatuses = healthStatuses;
-        for (String event : List.of("dial", "refused", "overdue", "told", "good", "bad", "untried")) {
-            counters.put("health." + event, 0L);
-        }
+        List.of("dial", "refused", "overdue", "told", "good", "bad", "untried")
+                .forEach(event -> counters.put("health." + event, 0L));
     }
 
     /** Adds or updates an entry. Decodes it only if a check may be configured, because that is expensive. */

@@ -161,8 +161,7 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
     }
 
     public Map<String, Long> counters() {
-        Joined parts = joined;
-        return parts == null ? Map.of() : parts.checks.counters();
+        return Optional.ofNullable(joined).map(parts -> parts.checks.counters()).orElse(Map.of());
     }
 
     public int size() {
@@ -383,10 +382,8 @@ public final class PersistentEntries implements PersistentKeys, AppliedListener 
             count(gone.entry(), -1);
             bytes.add(key, -EntryFootprint.of(gone.entry()));
             LiveInstance ephemeral = parts.replica.own(key);
-            view.show(
-                    ephemeral == null
-                            ? gone.forReaders().deleted(gone.instance().lastUpdatedMillis())
-                            : ephemeral);
+            long updatedMillis = gone.instance().lastUpdatedMillis();
+            view.show(ephemeral == null ? gone.forReaders().deleted(updatedMillis) : ephemeral);
             parts.checks.entryGone(key);
             loop.execute(() -> {
                 // After a release, its node replaces the note by the override, which may arrive before the statement.
