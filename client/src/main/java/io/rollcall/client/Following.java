@@ -277,7 +277,7 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
         } else if (loginEnded || status == 429 || (status >= 500 && status != 501)) {
             noteFailure(watch, "status " + status, Objects.requireNonNullElse(refusal.retryAfter(), Duration.ZERO));
         } else {
-            log.debug("server {} does not support watches: it answered {}", watch.server(), status);
+            log.debug("server {} does not support watches: it responded with {}", watch.server(), status);
             servers.unsupported(watch.server(), loop.nanos());
         }
         loader.refusedWatch(watch.server());
@@ -351,7 +351,7 @@ final class Following implements RegistryWatch.Owner, Demand.Supply {
         search.stop();
         Standing standing = watch.state.standing();
         if (standing != Standing.CURRENT) {
-            log.info("server {} is behind ({}), so the client looks for a better one", watch.server(), standing);
+            log.info("server {} is stale ({}), so the client looks for a better one", watch.server(), standing);
             search.leave(watch.server(), standing, watch.state.extent.interest());
         }
     }

@@ -31,7 +31,7 @@ final class GracefulStop {
     private final Duration pollInterval;
 
     /** The cause for the log, if the stop ends incomplete now. */
-    private volatile String cause = "no server has confirmed the drain and the cancellation";
+    private volatile String cause = "no server has confirmed the drain and the deregistration";
 
     /** @param pollInterval the wait at a server without drains */
     GracefulStop(OwnInstance own, Loop loop, Duration limit, Duration pollInterval) {

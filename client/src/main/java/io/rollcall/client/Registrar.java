@@ -156,7 +156,7 @@ final class Registrar {
     void restart() {
         if (!ended.isDone()) {
             busy = false;
-            retryLater("renewing", Supervisor.TASK_FAILED);
+            retryLater("the heartbeat of", Supervisor.TASK_FAILED);
         }
         List.copyOf(awaited).forEach(answer -> answer.complete(new RegistryReply.Unreachable(Supervisor.TASK_FAILED)));
     }
@@ -231,7 +231,7 @@ final class Registrar {
         if (Replies.refusesContent(reply)) {
             var why = new RegistrationRefusedException("no server accepts the registration of " + key + ": " + cause);
             if (registration.takeBack(attempt, why)) {
-                log.warn("a change of {} was refused, so its last accepted registration stays: {}", key, cause);
+                log.warn("a change of {} was rejected, so its last accepted registration stays: {}", key, cause);
                 renewAccepted(this::step);
                 return;
             }
@@ -239,7 +239,7 @@ final class Registrar {
                 registration.refused(attempt, why);
             }
         }
-        renewAccepted(() -> retryLater("registering", cause));
+        renewAccepted(() -> retryLater("the registration of", cause));
     }
 
     /** Keeps the lease alive between two attempts to register. A full node, for example, still takes renewals. */
@@ -273,7 +273,7 @@ final class Registrar {
             } else if (reply instanceof RegistryReply.Newer newer) {
                 registerAgain("the server has a newer version", newer.lastDirtyTimestamp());
             } else {
-                retryLater("renewing", failover.causes());
+                retryLater("the heartbeat of", failover.causes());
             }
         });
     }
@@ -321,9 +321,9 @@ final class Registrar {
         failover.sendOwn(new RegistryRequest.Cancel(key), owner(), reply -> {
             // No request may follow, so busy stays set.
             if (reply instanceof RegistryReply.Accepted || reply instanceof RegistryReply.Unknown) {
-                log.info("cancelled {}", key);
+                log.info("deregistered {}", key);
             } else {
-                log.warn("could not cancel {}; its lease expires by itself: {}", key, failover.causes());
+                log.warn("could not deregister {}; its lease expires by itself: {}", key, failover.causes());
             }
             ended.complete(null);
         });

@@ -88,7 +88,7 @@ class TlsServersTest {
     void a_refused_certificate_is_explained() {
         assertThat(reason(authority.issue("elsewhere", "dns:elsewhere.example", 30)))
                 .contains("its certificate is for other names");
-        assertThat(reason(authority.issue("ended", "ip:127.0.0.1", -2))).contains("its certificate has ended");
+        assertThat(reason(authority.issue("ended", "ip:127.0.0.1", -2))).contains("its certificate has expired");
         assertThat(reason(TestAuthority.create(folder, "foreign").issue("stranger")))
                 .contains("no CA that is trusted here has signed its certificate");
     }

@@ -235,7 +235,7 @@ class WatchOverHttpTest {
     @Test
     void a_server_that_does_not_answer_times_out() throws Exception {
         assertThat(next(signals(Ports.silent(), Duration.ofMillis(50))))
-                .isEqualTo(new WatchSignal.Broken("no answer within 50 ms"));
+                .isEqualTo(new WatchSignal.Broken("no response within 50 ms"));
         assertThat(next(signals(Ports.refusing(), PATIENCE))).isInstanceOf(WatchSignal.Broken.class);
     }
 

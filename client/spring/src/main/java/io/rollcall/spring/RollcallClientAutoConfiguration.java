@@ -60,7 +60,7 @@ public class RollcallClientAutoConfiguration {
             }
         } catch (RegistryUnavailableException late) {
             log.warn(
-                    "no registry answered within {} ms, so no service is known yet; check {}.servers ({})",
+                    "no registry responded within {} ms, so no service is known yet; check {}.servers ({})",
                     limit.toMillis(),
                     RollcallProperties.PREFIX,
                     late.getMessage());

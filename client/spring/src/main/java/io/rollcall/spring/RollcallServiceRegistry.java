@@ -243,7 +243,7 @@ public final class RollcallServiceRegistry implements ServiceRegistry<OwnRegistr
                 .thenCompose(keep -> {
                     if (keep) {
                         log.info(
-                                "an operator has taken this instance out of service, so its entry stays until its lease ends");
+                                "an operator has taken this instance out of service, so its entry stays until it expires");
                     }
                     return atMost(DEREGISTER_TIMEOUT, keep ? client.stopRenewingAsync() : client.deregisterAsync());
                 })

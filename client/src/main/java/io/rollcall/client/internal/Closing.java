@@ -70,7 +70,7 @@ public final class Closing {
     private void giveUp() {
         if (done.complete(null)) {
             log.warn(
-                    "closing took more than {} ms; if the lease was not cancelled, it expires by itself",
+                    "closing took more than {} ms; if the instance is still registered, its lease will expire",
                     limit.toMillis());
         }
     }

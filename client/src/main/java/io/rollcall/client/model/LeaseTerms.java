@@ -14,7 +14,7 @@ public record LeaseTerms(int renewalSeconds, int durationSeconds) {
     public LeaseTerms {
         if (renewalSeconds < 1 || durationSeconds < 1) {
             throw new InvalidInstanceException(
-                    "a lease needs a renewal interval and a duration of at least 1 s, but has " + renewalSeconds
+                    "a lease needs a heartbeat interval and a duration of at least 1 s, but has " + renewalSeconds
                             + " s and " + durationSeconds + " s");
         }
     }

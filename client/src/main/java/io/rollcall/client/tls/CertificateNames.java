@@ -59,7 +59,7 @@ public record CertificateNames(List<String> names, LocalDate end, String issuer)
 
     @Override
     public String toString() {
-        return "is for " + (names.isEmpty() ? "no name" : String.join(", ", names)) + ", ends on " + end
+        return "is for " + (names.isEmpty() ? "no name" : String.join(", ", names)) + ", expires on " + end
                 + " and is signed by " + issuer;
     }
 }

@@ -37,12 +37,12 @@ public final class TlsFailure {
         return classify(deciding(failure));
     }
 
-    /** Returns a clause about the server, such as "its certificate has ended". */
+    /** Returns a clause about the server, such as "its certificate has expired". */
     public static String explain(Throwable failure) {
         Throwable deciding = deciding(failure);
         String said = String.valueOf(deciding.getMessage());
         return switch (classify(deciding)) {
-            case CERTIFICATE_EXPIRED -> "its certificate has ended (" + said + ")";
+            case CERTIFICATE_EXPIRED -> "its certificate has expired (" + said + ")";
             case CERTIFICATE_NOT_YET_VALID -> "its certificate is not valid yet (" + said + "): are both clocks right?";
             case WRONG_NAME -> "its certificate is for other names than the one in the URL (" + said + ")";
             case UNTRUSTED_CERTIFICATE -> "no CA that is trusted here has signed its certificate";

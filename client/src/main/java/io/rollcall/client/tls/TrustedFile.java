@@ -28,7 +28,7 @@ public final class TrustedFile {
         this.files = new ReloadedFiles<>(List.of(file), (before, read) -> {
             List<X509Certificate> authorities = read.get(0).certificates();
             if (before != null && !hasValid(authorities) && hasValid(List.of(before.getAcceptedIssuers()))) {
-                throw new UnusableFileException(file, "has only certificates that have ended or have not begun");
+                throw new UnusableFileException(file, "has only certificates that have expired or are not valid yet");
             }
             return checking(file, authorities);
         });

@@ -9,13 +9,13 @@ import java.util.Optional;
 final class Validity {
     private Validity() {}
 
-    /** Returns a clause such as "ended at ..."; empty if the certificate is valid now. */
+    /** Returns a clause such as "expired at ..."; empty if the certificate is valid now. */
     static Optional<String> problem(X509Certificate certificate) {
         try {
             certificate.checkValidity();
             return Optional.empty();
         } catch (CertificateExpiredException ended) {
-            return Optional.of("ended at " + certificate.getNotAfter().toInstant());
+            return Optional.of("expired at " + certificate.getNotAfter().toInstant());
         } catch (CertificateNotYetValidException early) {
             return Optional.of("begins at " + certificate.getNotBefore().toInstant());
         }

@@ -91,7 +91,7 @@ public final class EurekaJson {
 
     public static void logLeftOut(UnusableInstance unusable) {
         log.warn(
-                "left instance '{}' of '{}' out of the registry's answer: {}",
+                "left instance '{}' of '{}' out of the registry's response: {}",
                 unusable.id(),
                 unusable.app(),
                 unusable.reason());

@@ -54,7 +54,7 @@ class RefusedChangesTest {
         rig.loop.settle();
         assertThatThrownBy(() -> change.getNow(null))
                 .hasCauseInstanceOf(RegistrationRefusedException.class)
-                .hasMessageContaining("http://a/eureka/: it answered " + status);
+                .hasMessageContaining("http://a/eureka/: it responded with " + status);
 
         rig.servers.takeAsked();
         rig.advance(Duration.ofMinutes(1));

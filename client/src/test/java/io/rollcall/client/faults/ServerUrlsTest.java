@@ -110,9 +110,9 @@ class ServerUrlsTest {
             delimiter = '|',
             textBlock =
                     """
-            401 | ''                            | it answered 401; check the name and password
-            404 | ''                            | it answered 404; check the port and path
-            503 | {"detail":"the node is full"} | it answered 503 (the node is full)
+            401 | ''                            | it responded with 401; check the name and password
+            404 | ''                            | it responded with 404; check the port and path
+            503 | {"detail":"the node is full"} | it responded with 503 (the node is full)
             """)
     void an_exception_names_the_answer(int status, String body, String cause) {
         server.stubFor(any(anyUrl()).willReturn(status(status).withBody(body)));

@@ -74,7 +74,8 @@ class IdentityFilesTest {
 
             assertThat(subject(files)).isEqualTo("CN=valid");
         }
-        assertThat(files.inUse().refusal().orElseThrow()).startsWith(certificate + " has a certificate that ended at ");
+        assertThat(files.inUse().refusal().orElseThrow())
+                .startsWith(certificate + " has a certificate that expired at ");
 
         Path authorities = Files.copy(authority.certificate(), folder.resolve("trusted"));
         TrustedFile trusted = TrustedFile.open(authorities);

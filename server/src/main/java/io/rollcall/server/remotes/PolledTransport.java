@@ -210,7 +210,7 @@ final class PolledTransport implements RegistryTransport {
         } catch (ExecutionException failed) {
             throw failure(failures.failed(HttpFailure.of(failed)));
         } catch (TimeoutException late) {
-            throw failure("no complete answer within " + limit.toMillis() + " ms");
+            throw failure("no complete response within " + limit.toMillis() + " ms");
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw failure("this node stops");

@@ -56,7 +56,7 @@ class PolledTransportTest {
         CompletableFuture<Boolean> end = new CompletableFuture<>();
         try {
             assertThat(readTwice(Duration.ofMillis(50), exchange -> end.join()))
-                    .containsOnly(new RegistryReply.Unreachable("no complete answer within 50 ms"));
+                    .containsOnly(new RegistryReply.Unreachable("no complete response within 50 ms"));
         } finally {
             end.complete(true);
         }

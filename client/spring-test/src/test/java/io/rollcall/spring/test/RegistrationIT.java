@@ -273,7 +273,7 @@ class RegistrationIT {
                     // A stop that waits for the registry would outlast the test.
                     "spring.cloud.rollcall.request-timeout=1h",
                     "spring.lifecycle.timeout-per-shutdown-phase=1h");
-            assertThat(log).contains("no registry answered within 100 ms");
+            assertThat(log).contains("no registry responded within 100 ms");
 
             assertTimeoutPreemptively(Eventually.PATIENCE, orders::close);
         }

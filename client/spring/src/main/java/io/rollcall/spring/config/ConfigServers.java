@@ -64,7 +64,7 @@ final class ConfigServers implements ConfigServerInstanceProvider.Function, Appl
             return new InstanceLists(client).of(service);
         } catch (RegistryUnavailableException silent) {
             throw new IllegalStateException(
-                    "no Rollcall registry answered the search for the config server " + service + "; check "
+                    "no Rollcall registry responded to the search for the config server " + service + "; check "
                             + SettingsReader.PREFIX + ".servers: " + once.servers(),
                     silent);
         }

@@ -105,7 +105,7 @@ final class IgnoredSettings {
                     "instance.default-address-resolution-order"),
             new Reason(
                     "the instance is UP once the application is ready; set"
-                            + " spring.cloud.rollcall.instance.initial-status=UP to get calls earlier",
+                            + " spring.cloud.rollcall.instance.initial-status=UP to receive traffic earlier",
                     "instance.instance-enabled-onit=false"),
             new Reason(
                     "it is internal to the Netflix client; remove it",

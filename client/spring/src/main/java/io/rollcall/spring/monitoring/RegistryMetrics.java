@@ -22,11 +22,11 @@ public record RegistryMetrics(RegistryClient client) implements MeterBinder {
         gauge(meters, "watching", "1 if a server pushes each change", null, own -> own.isWatching() ? 1 : 0);
         gauge(meters, "instances", "Known instances", null, own -> own.directory()
                 .size());
-        counter(meters, "renewals", "Renewals of the own lease", ClientCounts::renewals);
+        counter(meters, "renewals", "Heartbeats that a server accepted", ClientCounts::renewals);
         counter(
                 meters,
                 "lost.leases",
-                "Renewals after which the instance had to register again",
+                "Heartbeats after which the instance had to register again",
                 ClientCounts::lostLeases);
         counter(meters, "failovers", "Requests that were repeated at another server", ClientCounts::failovers);
         counter(meters, "failed.refreshes", "Refreshes that failed at every server", ClientCounts::failedRefreshes);

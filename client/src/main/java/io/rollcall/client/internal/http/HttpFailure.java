@@ -52,7 +52,7 @@ public record HttpFailure(Cause cause, TlsFailure.@Nullable Cause tls, String wh
         }
         for (Throwable each = failure; each != null; each = each.getCause()) {
             if (each instanceof KnownHosts.SlowLookUpException) {
-                return new HttpFailure(Cause.UNKNOWN_HOST, "cannot connect, because DNS has not answered in time");
+                return new HttpFailure(Cause.UNKNOWN_HOST, "cannot connect, because DNS has not responded in time");
             }
             if (each instanceof UnknownHostException) {
                 return new HttpFailure(
@@ -93,8 +93,8 @@ public record HttpFailure(Cause cause, TlsFailure.@Nullable Cause tls, String wh
         }
         String message = failure.getMessage();
         if (message == null || !(failure instanceof IOException)) {
-            return "no answer: " + failure;
+            return "no response: " + failure;
         }
-        return failure instanceof ProtocolException ? message : "no answer: " + message;
+        return failure instanceof ProtocolException ? message : "no response: " + message;
     }
 }

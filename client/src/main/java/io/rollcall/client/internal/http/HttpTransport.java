@@ -314,7 +314,7 @@ public final class HttpTransport implements RegistryTransport {
                     failure.cause() == HttpFailure.Cause.TOO_LARGE ? failures.failed(failure) : messageOf(broken));
         }
         return header(response, "Content-Type").startsWith("text/html")
-                ? new RegistryReply.Unreadable("the answer to a write is a web page")
+                ? new RegistryReply.Unreadable("the response to a write is a web page")
                 : new RegistryReply.Accepted();
     }
 
@@ -348,7 +348,7 @@ public final class HttpTransport implements RegistryTransport {
     private InputStream unpacked(WholeAnswer response) throws IOException {
         InputStream body = new ByteArrayInputStream(response.body());
         if (response.body().length == 0) {
-            throw new IOException("the answer has no body");
+            throw new IOException("the response has no body");
         }
         String encoding = header(response, "Content-Encoding");
         return switch (encoding) {

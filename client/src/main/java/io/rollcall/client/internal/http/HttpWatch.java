@@ -77,7 +77,7 @@ public final class HttpWatch implements RegistryTransport.Stream {
         exchange = running;
         // The timer repeats, because a full heap may have no room for the signal.
         headTimer = loop.every(
-                headTimeout, () -> end(new WatchSignal.Broken("no answer within " + headTimeout.toMillis() + " ms")));
+                headTimeout, () -> end(new WatchSignal.Broken("no response within " + headTimeout.toMillis() + " ms")));
         try {
             executor.execute(running);
         } catch (RejectedExecutionException closed) {

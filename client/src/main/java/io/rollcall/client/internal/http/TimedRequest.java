@@ -35,7 +35,7 @@ final class TimedRequest {
         FutureTask<?> running = new FutureTask<>(() -> answer(send()), null);
         // The timer repeats, because a full heap may have no room for the answer.
         timer = loop.every(limit, () -> {
-            answer(unreachable("no complete answer within " + limit.toMillis() + " ms"));
+            answer(unreachable("no complete response within " + limit.toMillis() + " ms"));
             running.cancel(true);
         });
         try {

@@ -62,7 +62,7 @@ final class AnswerBody extends InputStream {
                 return all;
             }
         }
-        throw new TooLargeException("the answer", maxBytes);
+        throw new TooLargeException("the response", maxBytes);
     }
 
     @Override

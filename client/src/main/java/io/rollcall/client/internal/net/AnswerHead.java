@@ -67,7 +67,7 @@ public record AnswerHead(int status, boolean isHttp11, Map<String, String> heade
     }
 
     private static ProtocolException noHttp() {
-        return new ProtocolException("no answer in HTTP: is it the Raft port, or one for https?");
+        return new ProtocolException("no response in HTTP format: is it the Raft port, or one for https?");
     }
 
     /** Reads headers or trailers, and the empty line after them. The caller limits the input. */
@@ -104,6 +104,6 @@ public record AnswerHead(int status, boolean isHttp11, Map<String, String> heade
     }
 
     static EOFException cutOff() {
-        return new EOFException("it closed the connection in the middle of its answer");
+        return new EOFException("it closed the connection in the middle of its response");
     }
 }

@@ -63,7 +63,7 @@ public final class KnownHosts {
         private static final long serialVersionUID = 1L;
 
         public SlowLookUpException(String host) {
-            super("DNS does not answer for " + host);
+            super("DNS does not respond for " + host);
         }
     }
 

@@ -46,7 +46,7 @@ final class ServerConnection {
         private static final long serialVersionUID = 1L;
 
         UnansweredException() {
-            super("no answer before it closed the connection: did it stop, or is it a port for https?");
+            super("no response before it closed the connection: did it stop, or is it a port for https?");
         }
     }
 
@@ -128,7 +128,7 @@ final class ServerConnection {
                     + " does not open the connection in time; http.nonProxyHosts bypasses it");
         }
         if (status / 100 != 2) {
-            throw new ProtocolException("the proxy " + route.firstHost() + " refuses the connection with " + status
+            throw new ProtocolException("the proxy " + route.firstHost() + " rejects the connection with " + status
                     + "; http.nonProxyHosts bypasses it");
         }
     }

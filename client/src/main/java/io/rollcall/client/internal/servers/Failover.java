@@ -178,7 +178,7 @@ public final class Failover {
             silenceTimer.cancel();
             Duration wait = patience != null ? patience : ownPatience;
             if (wait != null && order.hasNext()) {
-                String cause = "no answer within " + wait.toMillis() + " ms";
+                String cause = "no response within " + wait.toMillis() + " ms";
                 silenceTimer = loop.after(wait, () -> {
                     asked.forEach(silent -> failed(silent, cause));
                     failOver();

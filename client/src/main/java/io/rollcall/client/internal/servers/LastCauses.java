@@ -47,7 +47,7 @@ final class LastCauses {
 
     static String of(List<ServerAddress> servers, Map<ServerAddress, String> causes) {
         return servers.stream()
-                .map(server -> "server " + server + ": " + causes.getOrDefault(server, "no answer yet"))
+                .map(server -> "server " + server + ": " + causes.getOrDefault(server, "no response yet"))
                 .collect(Collectors.joining("; "));
     }
 
@@ -58,11 +58,11 @@ final class LastCauses {
             return unreachable.reason();
         }
         if (reply instanceof RegistryReply.Unreadable unreadable) {
-            return "its answer cannot be read: " + unreadable.reason();
+            return "its response cannot be read: " + unreadable.reason();
         }
         int status = Replies.refusalStatus(reply);
         String explanation = failure.explanation().isEmpty() ? "" : " (" + failure.explanation() + ")";
-        return "it answered " + status + explanation + advice(server, request, status);
+        return "it responded with " + status + explanation + advice(server, request, status);
     }
 
     private static String advice(ServerAddress server, RegistryRequest request, int status) {

@@ -46,7 +46,8 @@ class HttpFailureTest {
     @Test
     void a_slow_look_up_does_not_blame_the_name() {
         assertThat(HttpFailure.of(new KnownHosts.SlowLookUpException("a")))
-                .isEqualTo(new HttpFailure(Cause.UNKNOWN_HOST, "cannot connect, because DNS has not answered in time"));
+                .isEqualTo(
+                        new HttpFailure(Cause.UNKNOWN_HOST, "cannot connect, because DNS has not responded in time"));
     }
 
     @Test

@@ -375,7 +375,7 @@ class HttpTransportTest {
                 loop.advance(PATIENCE);
 
                 assertThat(answer)
-                        .isCompletedWithValue(new RegistryReply.Unreachable("no complete answer within 120000 ms"));
+                        .isCompletedWithValue(new RegistryReply.Unreachable("no complete response within 120000 ms"));
                 Eventually.asserted(() -> assertThatIOException().isThrownBy(() -> out.write(' ')));
             }
         }

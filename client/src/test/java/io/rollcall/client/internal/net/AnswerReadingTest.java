@@ -64,8 +64,8 @@ class AnswerReadingTest {
         CHUNKED + "-1|, no valid size",
         CHUNKED + "FFFFFFFFFFFFFFFF|, no valid size",
         CHUNKED + "1|12|0||, longer than its size",
-        "HTTP/1.1 OK||, no answer in HTTP",
-        "SSH-2.0-OpenSSH|, no answer in HTTP"
+        "HTTP/1.1 OK||, no response in HTTP format",
+        "SSH-2.0-OpenSSH|, no response in HTTP format"
     })
     void a_broken_or_large_answer_is_refused(String answer, String why) {
         assertThatThrownBy(() -> body(bytes(answer)))

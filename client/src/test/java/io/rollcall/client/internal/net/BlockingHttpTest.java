@@ -220,7 +220,7 @@ class BlockingHttpTest {
             sent = send("POST");
             receive(second);
         }
-        assertThat(failure(sent).why()).startsWith("no answer before it closed the connection");
+        assertThat(failure(sent).why()).startsWith("no response before it closed the connection");
     }
 
     @Test
@@ -236,7 +236,7 @@ class BlockingHttpTest {
             assertThat(receive(second)).startsWith("DELETE /");
         }
 
-        assertThat(failure(sent).why()).startsWith("no answer before it closed the connection");
+        assertThat(failure(sent).why()).startsWith("no response before it closed the connection");
     }
 
     @ParameterizedTest

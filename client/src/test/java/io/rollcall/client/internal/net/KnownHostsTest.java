@@ -77,7 +77,7 @@ class KnownHostsTest {
         hangs = true;
         assertThatThrownBy(() -> addressesAfter(Duration.ZERO))
                 .isInstanceOf(UnknownHostException.class)
-                .hasMessage("DNS does not answer for a");
+                .hasMessage("DNS does not respond for a");
 
         hanging.remove(0).run();
         assertThat(addressesAfter(Duration.ofSeconds(10))).containsExactly(OLD);
@@ -147,7 +147,7 @@ class KnownHostsTest {
         hangs = true;
         hosts.restore(Map.of("a", List.of(OLD)));
         hosts.prepare("a");
-        assertThatThrownBy(() -> addressesAfter(Duration.ofSeconds(5))).hasMessage("DNS does not answer for a");
+        assertThatThrownBy(() -> addressesAfter(Duration.ofSeconds(5))).hasMessage("DNS does not respond for a");
 
         nanos++;
         assertThat(hosts.addresses("a", Duration.ofDays(1))).containsExactly(OLD);

@@ -197,7 +197,7 @@ class MisbehavingPeersTest {
     void a_broken_connection_is_a_failure(Fault fault) {
         answers(aResponse().withFault(fault));
 
-        assertFailed("no answer");
+        assertFailed("no response");
     }
 
     @Test

@@ -276,7 +276,7 @@ class WatchResourceTest {
             assertThat(log.linesWith("'LEDGER'"))
                     .singleElement()
                     .asString()
-                    .contains("within 2000 ms", "server http://a/", "it answered 401");
+                    .contains("within 2000 ms", "server http://a/", "it responded with 401");
         }
     }
 

@@ -76,7 +76,7 @@ class JavaProgramsIT {
     }
 
     private static void assertExampleRuns(String... arguments) {
-        assertThat(run(0, arguments)).contains("ORDERS is at ", "registered SHOP/shop-1", "cancelled SHOP/shop-1");
+        assertThat(run(0, arguments)).contains("ORDERS is at ", "registered SHOP/shop-1", "deregistered SHOP/shop-1");
     }
 
     /** Starts a program of the manual, which uses a namespace of its own here. */
@@ -103,7 +103,7 @@ class JavaProgramsIT {
             orders.signal("TERM");
             orders.awaitEnd(PATIENCE);
 
-            assertThat(orders.output()).contains("cancelled ORDERS/");
+            assertThat(orders.output()).contains("deregistered ORDERS/");
         }
     }
 

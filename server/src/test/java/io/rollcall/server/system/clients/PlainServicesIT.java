@@ -178,7 +178,7 @@ class PlainServicesIT {
                     TestProcess leaving = shop.services.remove(0);
                     leaving.signal("TERM");
                     leaving.awaitEnd(PATIENCE);
-                    assertThat(leaving.output()).contains("cancelled");
+                    assertThat(leaving.output()).contains("deregistered");
                     shop.addService();
                     shop.assertCallsGoOn(0);
                 }

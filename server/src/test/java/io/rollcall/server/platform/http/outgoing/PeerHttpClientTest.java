@@ -66,7 +66,7 @@ class PeerHttpClientTest {
         assertThat(((PeerHttpClient.Failed) post(server.port(), AMPLE))
                         .failure()
                         .why())
-                .isEqualTo("no answer before it closed the connection: did it stop, or is it a port for https?");
+                .isEqualTo("no response before it closed the connection: did it stop, or is it a port for https?");
     }
 
     private HttpFailure.Cause causeAt(int port, Duration within) {
