@@ -30,8 +30,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>It is repeated until it succeeds, and again when {@link EurekaSender#needsComparison} asks for it.
  *
- * <p>A server sends no renewals until it has this node as a peer. The node polls the server's list meanwhile, so that
- * the copied instances do not expire. A poll sends nothing to the server. Confined to the loop.
+ * <p>A server sends nothing until it has this node as a peer, and a batch does not prove which server sent it. So the
+ * node always polls the server's list, to learn new instances and renew the copied ones. A poll sends nothing to the
+ * server. Confined to the loop.
  */
 final class FullComparison {
     private static final Logger log = LoggerFactory.getLogger(FullComparison.class);
@@ -46,7 +47,7 @@ final class FullComparison {
     /** Minimum time between two polls, however short a lease is. */
     private static final Duration MIN_POLL_INTERVAL = Duration.ofSeconds(5);
 
-    private static final long NEVER = Long.MAX_VALUE;
+    private static final Duration MAX_POLL_INTERVAL = Duration.ofSeconds(30);
 
     private final EurekaSender sender;
     private final Replica replica;
@@ -55,7 +56,7 @@ final class FullComparison {
     private final int mostInstances;
     private boolean running;
     private boolean isPoll;
-    private long pollAt = NEVER;
+    private long pollAt = Long.MAX_VALUE;
     private boolean stopped;
     private int failures;
     private long notBefore = Long.MIN_VALUE;
@@ -97,7 +98,7 @@ final class FullComparison {
         }
         sender.server.bytesReceived += registry.bytesReceived();
         if (registry.failure().isEmpty()) {
-            pollAt = NEVER;
+            pollAt = loop.nanos() + MAX_POLL_INTERVAL.toNanos();
             compare(registry.instances(), 0, new HashMap<>());
             return;
         }

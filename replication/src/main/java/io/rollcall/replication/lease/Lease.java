@@ -47,6 +47,9 @@ public final class Lease {
     /** Whether a Eureka peer has ever forwarded a request of this instance to this node. */
     private volatile boolean forwardedBefore;
 
+    /** Whether a Eureka peer has forwarded a request since this node last read the instance from a server's list. */
+    private volatile boolean forwardedSinceCopy;
+
     /** Time of the last direct request of the instance; maintained only after a Eureka peer has forwarded one. */
     private volatile long lastDirectAt;
 
@@ -141,6 +144,7 @@ public final class Lease {
 
     public void markCopied() {
         copied = true;
+        forwardedSinceCopy = false;
     }
 
     public boolean isCopied() {
@@ -230,6 +234,7 @@ public final class Lease {
             lastDirectAt = lastRequest;
             forwardedBefore = true;
         }
+        forwardedSinceCopy = true;
     }
 
     /**
@@ -287,13 +292,17 @@ public final class Lease {
         if (before.forwardedBefore) {
             lastForwardAt = before.lastForwardAt;
             lastDirectAt = before.lastDirectAt;
+            forwardedSinceCopy = before.forwardedSinceCopy;
             forwardedBefore = true;
         }
     }
 
-    /** Whether every request that this node received for the instance within the lease came through a Eureka peer. */
+    /**
+     * Whether every request that this node received for the instance within the lease came through a Eureka peer. A
+     * server also lists the clients of the nodes, so a copy counts only until it gets a renewal or another home.
+     */
     public boolean isRenewedOnlyByEurekaPeers(long now) {
-        return forwardedBefore && isHeard(now) && now - lastDirectAt > durationNanos;
+        return (forwardedSinceCopy || (copied && home)) && isHeard(now) && now - lastDirectAt > durationNanos;
     }
 
     /** Whether this node itself received a renewal of the instance within the lease. */

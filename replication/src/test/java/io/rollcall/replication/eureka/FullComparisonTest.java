@@ -178,14 +178,12 @@ class FullComparisonTest {
             rig.node.renew("kept");
             rig.pass(20_000);
         }
-        assertThat(eureka.reads).isEqualTo(1);
         eureka.stored.put(OLD, List.of(registered(up("gone", 0)), registered(up("kept", 0))));
         eureka.backOnline();
         eureka.forget();
         rig.node.renew("kept");
         rig.pass(40_000);
 
-        assertThat(eureka.reads).isEqualTo(2);
         assertThat(eureka.items()).contains("Cancel gone");
     }
 
@@ -232,12 +230,45 @@ class FullComparisonTest {
 
         assertThat(onlyThroughPeers("theirs")).isTrue();
         assertThat(rig.view().comparison().copied()).isEqualTo(1);
-        int reads = eureka.reads;
         rig.replica.renew(key("theirs"), OptionalLong.of(START), null, RequestOrigin.EUREKA_PEER);
         renewAtServer(leaseSeconds + 10, theirs, InstanceStatus.UNKNOWN);
         assertThat(rig.replica.get(key("theirs"))).isNull();
-        assertThat(eureka.reads).isEqualTo(reads + 1);
         assertThat(rig.view().comparison().copied()).isZero();
+    }
+
+    @Test
+    void a_server_that_was_empty_is_polled_every_30_seconds() {
+        compare();
+        rig.pass(310_000);
+        assertThat(eureka.reads).isEqualTo(11);
+
+        renewAtServer(31, up("late", 0), InstanceStatus.UNKNOWN);
+
+        assertThat(onlyThroughPeers("late")).isTrue();
+    }
+
+    @Test
+    void a_poll_finds_a_new_instance_while_another_server_replicates_all_known_ones() {
+        copy(up("known", 0));
+        for (int beat = 0; beat < 4; beat++) {
+            rig.replica.renew(key("known"), OptionalLong.of(START), null, RequestOrigin.EUREKA_PEER);
+            renewAtServer(30, up("known", 0), InstanceStatus.UNKNOWN);
+        }
+
+        renewAtServer(31, up("late", 0), InstanceStatus.UNKNOWN);
+
+        assertThat(onlyThroughPeers("late")).isTrue();
+    }
+
+    @Test
+    void polls_keep_an_imported_instance_that_renews_at_the_server() {
+        compare();
+        rig.node.register(up("imported", 0));
+        rig.node.shown("imported").lease().markUnconfirmed();
+
+        renewAtServer(200, up("imported", 0), InstanceStatus.UNKNOWN);
+
+        assertThat(onlyThroughPeers("imported")).isTrue();
     }
 
     @Test
@@ -284,5 +315,8 @@ class FullComparisonTest {
         rig.pass(450_000);
 
         assertThat(rig.replica.get(key("dead"))).isNull();
+        rig.pass(3_600_000);
+        assertThat(rig.replica.get(key("dead"))).isNull();
+        assertThat(eureka.items()).as("what could renew it at the server").isEmpty();
     }
 }

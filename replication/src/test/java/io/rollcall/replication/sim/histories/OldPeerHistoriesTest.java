@@ -218,6 +218,39 @@ class OldPeerHistoriesTest {
         story.allAgree();
     }
 
+    /** What a starting node does with an instance in the server's list. */
+    private void copiesFromList(Machine at) {
+        registersThroughPeer(at, "k", Story.START);
+        Objects.requireNonNull(at.replica().get(key("k"))).lease().markCopied();
+        story.pass(1);
+    }
+
+    @Test
+    void a_copy_stops_counting_as_a_client_of_the_server_when_it_renews_at_another_node() {
+        copiesFromList(one);
+        assertThat(isHeardOnlyThroughIt(one)).isTrue();
+
+        for (int renewals = 0; renewals < 8; renewals++) {
+            assertThat(story.renew(other, "k")).isEqualTo(RequestOutcome.DONE);
+            story.pass(1);
+            assertThat(one.replica().leases().renewedOnlyByEurekaPeers()).isZero();
+            assertThat(other.replica().leases().renewedOnlyByEurekaPeers()).isZero();
+            story.pass(29);
+        }
+    }
+
+    @Test
+    void a_copy_still_counts_as_a_client_of_the_server_when_the_server_forwards_its_renewal() {
+        copiesFromList(one);
+
+        renewsThroughPeer(other, "k", Story.START);
+        story.pass(1);
+        renewsThroughPeer(one, "k", Story.START);
+
+        assertThat(isHeardOnlyThroughIt(one)).isTrue();
+        assertThat(isHeardOnlyThroughIt(other)).isTrue();
+    }
+
     @Test
     void a_renewal_away_from_home_is_news_from_the_node_that_the_client_asked_and_from_no_other() {
         List<ClientChange.Kind> atHome = new ArrayList<>();

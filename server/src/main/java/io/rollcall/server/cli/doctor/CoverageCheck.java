@@ -19,7 +19,7 @@ record CoverageCheck(List<RunningNode> nodes) implements Check {
                                 node,
                                 PortCoverage.NOT_ALLOWED,
                                 "health.allow does not permit the registered address",
-                                "If requests pass NAT or a proxy, add the instances' network to the setting 'health.allow'."),
+                                "If requests pass NAT or a proxy, add the instances' network to the setting 'health.allow'. If the instances run on the node's machine, add the value 'loopback'."),
                         note(
                                 node,
                                 PortCoverage.UNREACHED,
