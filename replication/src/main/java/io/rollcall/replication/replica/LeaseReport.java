@@ -9,6 +9,7 @@ import io.rollcall.replication.replica.state.ReplicaState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /** Reports when instances last renewed, and whether directly or through Eureka servers. Any thread may call it. */
 public final class LeaseReport {
@@ -32,14 +33,24 @@ public final class LeaseReport {
                                 .toMillis();
     }
 
-    /**
-     * Returns the time since an instance was last known to be alive, with this node's pauses; zero for a persistent entry. With Eureka's
-     * doubled leases it stays zero for one lease duration, because renewals are dated ahead.
-     */
+    /** Returns the time since an instance was last known to be alive, with this node's pauses; zero for a persistent entry. */
     public Duration sinceRenewal(Lease lease) {
-        return lease.isPermanent()
-                ? Duration.ZERO
-                : Duration.ofNanos(Math.max(state.clock().realTimeSince(aliveAt(lease)), 0));
+        if (lease.isPermanent()) {
+            return Duration.ZERO;
+        }
+        long renewal = state.leases().lastRenewal(lease);
+        long vouch = recordedHome(lease).map(this::aliveAt).orElse(0L);
+        long since = state.clock().realTimeSince(Math.max(vouch, renewal));
+        if (renewal != lease.renewedAt()) {
+            // A doubled lease dates its renewals ahead, but not its registration.
+            since = Math.min(since, TimeUnit.MILLISECONDS.toNanos(state.wallMillis() - lease.registeredAtMillis()));
+        }
+        return Duration.ofNanos(Math.max(since, 0));
+    }
+
+    /** How long a lease lasts after a renewal. */
+    public Duration lifetime(Lease lease) {
+        return state.leases().lifetime(lease);
     }
 
     /** Whether this node itself has received a renewal or a registration within this running time. */

@@ -80,7 +80,11 @@ public record EurekaReconciliation(
                 && DirtyCheck.of(dirty, stored.encoded().lastDirtyTimestamp()) == DirtyCheck.SAME
                 && stored.status() == theirs.instance().status()
                 && stored.overriddenStatus() == theirs.registration().overriddenStatus();
-        if (same && stored != null && stored.lease().isHome() && stored.lease().isUnconfirmed() && renewsThere(theirs)) {
+        if (same
+                && stored != null
+                && stored.lease().isHome()
+                && stored.lease().isUnconfirmed()
+                && renewsThere(theirs)) {
             // An imported instance whose client renews at the server.
             return Result.COPIED;
         }

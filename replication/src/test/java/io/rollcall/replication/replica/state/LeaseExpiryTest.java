@@ -97,6 +97,20 @@ class LeaseExpiryTest {
     }
 
     @Test
+    void a_doubled_lease_reports_the_real_time_since_its_registration_or_renewal() {
+        TestNode doubling = TestNode.withEurekaDouble();
+        doubling.register(up("a", 30, 90));
+        var leases = doubling.replica.leases();
+        doubling.passSeconds(20);
+        assertThat(leases.sinceRenewal(doubling.shown("a").lease())).hasSeconds(20);
+        doubling.renew("a");
+        doubling.passSeconds(7);
+        assertThat(leases.sinceRenewal(doubling.shown("a").lease())).hasSeconds(7);
+        doubling.passSeconds(100);
+        assertThat(leases.sinceRenewal(doubling.shown("a").lease())).hasSeconds(107);
+    }
+
+    @Test
     void no_lease_is_longer_than_the_longest() {
         TestNode limited = new TestNode(AT_MOST_TEN_MINUTES);
         limited.register(up("a", 30, Integer.MAX_VALUE));

@@ -287,7 +287,7 @@ public final class ReplicaHistory implements InstanceEventListener {
                     : ", because it sent no heartbeat in time";
         }
         Duration since = replica.leases().sinceRenewal(last.lease());
-        boolean isLate = since.compareTo(last.lease().duration().plus(USUAL_DELAY)) > 0;
+        boolean isLate = since.compareTo(replica.leases().lifetime(last.lease()).plus(USUAL_DELAY)) > 0;
         return ", because it had sent no heartbeat for " + since.toSeconds() + " s"
                 + (isLate ? ". Self-preservation had held it until then" : "");
     }
