@@ -162,6 +162,8 @@ public final class PeerReplicator {
         replica.peering().linked(links.nodes());
         if (replica.fenced().isEmpty()) {
             writes.summarize();
+            // Such a peer takes over the instances that renew there. Their former homes must learn that within a lease.
+            links.anyThatOnlyAnswers().ifPresent(synchronizer::pullFrom);
         } else if (replica.isSynced()) {
             returnWhenAlone();
         }

@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides when this node pulls, and from which peer: in its first sync, once from each process that it meets, and
- * whenever a push or a summary shows that writes are missing. {@link Puller} merges the parts.
+ * Decides when this node pulls, and from which peer: in its first sync, once from each process that it meets,
+ * whenever a push or a summary shows that writes are missing, and from a peer that cannot push. {@link Puller} merges the parts.
  */
 public final class Synchronizer {
     private static final Logger log = LoggerFactory.getLogger(Synchronizer.class);

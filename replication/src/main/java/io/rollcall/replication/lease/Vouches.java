@@ -162,11 +162,6 @@ public final class Vouches {
         return Math.max(Math.max(vouchedAt + lease.duration().toNanos(), aliveUntil(home)), lease.dueAt());
     }
 
-    /** Whether an instance has renewed here, or an earlier home has vouched for it, after the last vouch of its home. */
-    public boolean hasSignOfLifeAfter(NodeId home, Lease lease) {
-        return Math.max(lease.renewedAt(), lease.formerVouchAt()) > vouchedAt(home);
-    }
-
     /**
      * When a beat last showed that the given node was alive; empty if that node is known only from records or from a copy
      * of the registry.

@@ -34,6 +34,7 @@ public final class PeerLink {
     /** Whether a connection was refused since the last answer. */
     private boolean refused;
 
+    private long answeredAt;
     private Optional<Long> lastDigest = Optional.empty();
     private String digestResult = "";
 
@@ -104,13 +105,18 @@ public final class PeerLink {
     }
 
     /** Records an answer. Returns whether requests had failed before it. */
-    boolean answered(NodeId sender, int senderRelease) {
+    boolean answered(NodeId sender, int senderRelease, long now) {
         boolean failed = failures > 0;
+        answeredAt = now;
         failures = 0;
         refused = false;
         node = sender;
         release = Optional.of(senderRelease);
         return failed;
+    }
+
+    long answeredAt() {
+        return answeredAt;
     }
 
     /** Records a refused connection. Returns whether it is the first since the last answer. */

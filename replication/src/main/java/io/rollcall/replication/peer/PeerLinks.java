@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,6 +38,9 @@ public final class PeerLinks {
 
     /** A peer that answers but has sent no request for this long cannot reach this node. */
     public static final Duration SILENT_AFTER = Duration.ofSeconds(10);
+
+    /** After this time without a request, an answering peer has missed two summaries, and may have writes to fetch. */
+    private static final Duration PULL_AFTER = Duration.ofSeconds(3);
 
     /** Interval of attempts at an address that leads to this node itself or to a node with another address. */
     private static final Duration RETRY_EXCLUDED = Duration.ofSeconds(15);
@@ -191,10 +195,24 @@ public final class PeerLinks {
     }
 
     private boolean isRequesting(String name) {
+        return hasRequested(name, SILENT_AFTER, loop.nanos());
+    }
+
+    private boolean hasRequested(String name, Duration within, long before) {
         Long last = lastRequests.get(name);
         // In a large cluster, two nodes exchange messages less often.
         long seldom = links.size() > SUMMARIES_TO_ALL ? links.size() / SUMMARIES_TO_SOME : 1;
-        return last != null && loop.nanos() - last <= SILENT_AFTER.toNanos() * seldom;
+        return last != null && before - last <= within.toNanos() * seldom;
+    }
+
+    /** Returns one of the peers that go on answering, but have stopped sending requests. */
+    public Optional<NodeId> anyThatOnlyAnswers() {
+        List<PeerLink> found = matching(link -> link.isAnswering()
+                && !link.leadsTo(replica.self().name())
+                && !hasRequested(link.name(), PULL_AFTER, link.answeredAt()));
+        return found.isEmpty()
+                ? Optional.empty()
+                : Optional.ofNullable(random(found).node());
     }
 
     /** Sends a request. {@code whenDone} runs on the loop, with the answer of that kind, or null if there is none. */
@@ -264,7 +282,7 @@ public final class PeerLinks {
     private void answered(PeerLink link, FromPeer<PeerAnswer> answer) {
         NodeId sender = answer.sender();
         replica.holds().met(answer.release());
-        if (link.answered(sender, answer.release())) {
+        if (link.answered(sender, answer.release(), loop.nanos())) {
             log.info("{} at {} answers again", sender, link.address);
         }
         if (sender.equals(replica.self())) {

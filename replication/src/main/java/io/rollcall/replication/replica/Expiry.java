@@ -5,10 +5,8 @@ import io.rollcall.client.wire.Namespace;
 import io.rollcall.replication.lease.HeldKeys;
 import io.rollcall.replication.lease.Lease;
 import io.rollcall.replication.lease.Protection;
-import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.TombstoneReason;
-import io.rollcall.replication.replica.state.LiveInstance;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -153,13 +151,6 @@ public final class Expiry {
      */
     public boolean isOnlyRemembered(InstanceKey key) {
         return parts.holds.isOnlyRemembered(key);
-    }
-
-    /** Whether this node has a sign of life of an instance that is later than the last vouch of its home. Takes no lock. */
-    public boolean hasSignOfLifeAfterHome(InstanceRecord record) {
-        LiveInstance instance = parts.state.live().listed(record.key());
-        return instance != null
-                && parts.state.vouches().hasSignOfLifeAfter(record.version().home(), instance.lease());
     }
 
     /** Limits the hold of remembered instances to the namespaces in which this node can skip them. Call it before the start. */

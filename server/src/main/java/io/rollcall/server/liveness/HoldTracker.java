@@ -173,8 +173,7 @@ final class HoldTracker {
         }
         boolean hasExpired = hasExpiredWithoutHome(record.key(), nanos);
         if (!hasExpired && !isRemembered(record.key())) {
-            // A home that cannot call its peers lacks the renewals that go to the former home.
-            return found == HoldReason.EXPIRED && expiry.hasSignOfLifeAfterHome(record) ? null : found;
+            return found;
         }
         if (hold.conclusion() == Conclusion.NOT_RETURNED) {
             return HoldReason.NOT_RETURNED;

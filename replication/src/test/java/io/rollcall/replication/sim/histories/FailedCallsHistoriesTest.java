@@ -88,6 +88,18 @@ class FailedCallsHistoriesTest {
     }
 
     @ParameterizedTest
+    @EnumSource
+    void the_peers_learn_within_six_seconds_of_a_takeover_at_a_node_that_cannot_call_them(CallFault fault) {
+        failCallsFrom(odd, fault);
+        story.renew(odd, one.name());
+
+        story.pass(6);
+
+        assertThat(story.machines())
+                .allMatch(node -> story.home(node, one.name()).equals(odd.name()));
+    }
+
+    @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "REJECTED_BY_FIREWALL")
     void no_instance_is_hidden_while_all_calls_fail(CallFault fault) {
         story.machines().forEach(to -> failCallsTo(to, fault));

@@ -145,7 +145,7 @@ class KeycloakBrowserTest extends HeadlessBrowserTest {
         type("#username", "alice");
         type("#password", "alice-password");
         click("#kc-login");
-        see("#rights", "company:alice may change all instances");
+        see("#rights", "company:alice may change all instances in shop");
         takeLastInstance();
         see("#instances td.action", "End maintenance");
     }
