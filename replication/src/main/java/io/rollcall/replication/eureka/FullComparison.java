@@ -42,12 +42,13 @@ final class FullComparison {
 
     private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
     private static final Duration LONGEST_RETRY = Duration.ofSeconds(30);
-    /** Minimum time between two comparisons. */
+    /** Minimum time between two comparisons, and between two polls without copies. */
     private static final Duration MIN_INTERVAL = Duration.ofSeconds(30);
     /** Minimum time between two polls, however short a lease is. */
     private static final Duration MIN_POLL_INTERVAL = Duration.ofSeconds(5);
 
-    private static final Duration MAX_POLL_INTERVAL = Duration.ofSeconds(30);
+    /** Without copies, a long list is read less often: replication or another node already brings its instances. */
+    private static final Duration IDLE_POLL_PER_INSTANCE = Duration.ofMillis(15);
 
     private final EurekaSender sender;
     private final Replica replica;
@@ -98,7 +99,8 @@ final class FullComparison {
         }
         sender.server.bytesReceived += registry.bytesReceived();
         if (registry.failure().isEmpty()) {
-            pollAt = loop.nanos() + MAX_POLL_INTERVAL.toNanos();
+            long idle = IDLE_POLL_PER_INSTANCE.toNanos() * registry.instances().size();
+            pollAt = loop.nanos() + Math.max(idle, MIN_INTERVAL.toNanos());
             compare(registry.instances(), 0, new HashMap<>());
             return;
         }

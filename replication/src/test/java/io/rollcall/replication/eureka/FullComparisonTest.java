@@ -248,6 +248,20 @@ class FullComparisonTest {
     }
 
     @Test
+    void a_list_of_4000_replicated_instances_is_polled_once_a_minute() {
+        List<Instance> fleet = IntStream.range(0, 4_000)
+                .mapToObj(number -> up("i-" + number, 0).withLease(new LeaseTerms(300, 900)))
+                .toList();
+        fleet.forEach(each -> rig.replica.register(registered(each), RequestOrigin.EUREKA_PEER));
+        eureka.stored.put(OLD, fleet.stream().map(each -> registered(each)).toList());
+        compare();
+
+        rig.pass(310_000);
+
+        assertThat(eureka.reads).isEqualTo(6);
+    }
+
+    @Test
     void a_poll_finds_a_new_instance_while_another_server_replicates_all_known_ones() {
         copy(up("known", 0));
         for (int beat = 0; beat < 4; beat++) {

@@ -43,12 +43,11 @@ final class HeapRules {
     }
 
     private static Finding liveHeap(String node, ClusterDocument.Heap heap) {
-        if (heap.liveBytes() == 0) {
+        if (heap.liveBytes() < MIB) {
             return Finding.ok("Node " + node + " has a heap of " + heap.maxBytes() / MIB
                     + " MiB, and has not measured its use yet.");
         }
-        String use =
-                (heap.liveBytes() < MIB ? "under 1" : heap.liveBytes() / MIB) + " of " + heap.maxBytes() / MIB + " MiB";
+        String use = heap.liveBytes() / MIB + " of " + heap.maxBytes() / MIB + " MiB";
         return heap.liveBytes() > FULL_HEAP * heap.maxBytes()
                 ? Finding.problem(
                         "The heap of node " + node + " stays full after garbage collections: " + use + ".",
