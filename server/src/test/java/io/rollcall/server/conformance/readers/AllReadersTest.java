@@ -121,6 +121,7 @@ class AllReadersTest {
                 "1020203 KILL,RESTART_IN_SPLIT",
                 "1130161 LOST_HOST,DNS_OUTAGE,LATE_WRITES,RESTART_IN_SPLIT,RESTART_WITHOUT_DNS,OUTDATED_LISTS",
                 "9100064 ONE_WAY",
+                "9300009 ONE_WAY",
                 "9200046 FIREWALLS,PAUSE,ROLLING_RESTART,DNS_OUTAGE,RESTART_WITHOUT_DNS"
             })
     void each_reader_gets_a_true_list_in_a_run_with_all_sdks_that_once_failed(

@@ -110,6 +110,12 @@ final class NacosGrpcWriter extends InstanceWriter {
         return connection.node();
     }
 
+    /** Only the Java client registers seconds after its move, and is removed before its old node notices a failed link. */
+    @Override
+    public boolean mayRenewAtUnusedNode(long sinceSecond) {
+        return sdk == NacosSdk.JAVA && connection.isMoving();
+    }
+
     @Override
     public void disconnect() {
         connection.close();
