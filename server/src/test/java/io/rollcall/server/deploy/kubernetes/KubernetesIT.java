@@ -255,7 +255,7 @@ class KubernetesIT {
         orders.pods().forEach(pod -> east.await("/eureka/apps", pod));
         // Changes arrive in order, so the west would get the pods before this entry.
         east.run("rollcall register later --id later-1 --host localhost --port 1 --persistent");
-        west.await("/eureka/apps", "later-1");
+        west.await("/ns/east/eureka/apps", "later-1");
         assertThat(west.run("rollcall ls")).doesNotContain("ORDERS");
 
         east.installWithHelm(eastValues + MovedService.GUIDE.text("shared"));
@@ -341,7 +341,7 @@ class KubernetesIT {
     }
 
     private void mistypeSettingAndDeleteOldPod() {
-        cluster.run(UPGRADE + "--set settings.limits.instance=1");
+        cluster.run(UPGRADE + "--set image.tag=new --set settings.limits.instance=1");
         cluster.await("kubectl logs rollcall-2 | grep -w limits.instance");
         replacePods("rollcall-0");
         cluster.await("kubectl wait pod/rollcall-0 --for condition=Ready");
