@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.rollcall.server.node.LocalNode;
+import io.rollcall.server.platform.memory.Share;
 import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.HttpConnection;
@@ -47,17 +48,13 @@ class PlainReadsTest {
 
     @BeforeAll
     static void fill() {
-        fill(0);
-    }
-
-    private static void fill(int version) {
         for (int i = 0; i < INSTANCES; i++) {
             // Random metadata does not compress, so the answer exceeds the buffers of the sockets.
             String notes = new SplittableRandom(i)
                     .longs(500)
                     .mapToObj(Long::toHexString)
                     .collect(Collectors.joining());
-            node.register(LocalNode.instance("A", "i-" + i).withMetadata(Map.of("notes", version + notes)));
+            node.register(LocalNode.instance("A", "i-" + i).withMetadata(Map.of("notes", notes)));
         }
     }
 
@@ -115,20 +112,23 @@ class PlainReadsTest {
     void with_too_many_unread_answers_large_ones_are_refused_until_slow_clients_are_disconnected() throws IOException {
         // The answer is larger this way, and faster to create.
         String uncompressed = "GET /eureka/apps HTTP/1.1\r\nHost: h\r\nAccept: application/json\r\n\r\n";
-        String refusal = "";
-        for (int i = 0; i < 100 && refusal.isEmpty(); i++) {
-            // Answers would share the memory of unchanged instances.
-            fill(i + 1);
-            String head = slowly(uncompressed).read(true).head();
-            refusal = head.startsWith("HTTP/1.1 200 ") ? "" : head;
-        }
-        assertThat(refusal).startsWith("HTTP/1.1 503 ").contains("\r\nRetry-After: 1\r\n");
+        // One answer must fill the rest of the share, because a slow client is disconnected after 10 s.
+        long taken = node.budget.capacity(Share.UNREAD_ANSWERS) / 4 * 3 - (1 << 20);
+        Eventually.until(() -> node.budget.used(Share.UNREAD_ANSWERS) == 0);
+        node.budget.take(Share.UNREAD_ANSWERS, taken);
+        assertThat(slowly(uncompressed).read(true).head()).startsWith("HTTP/1.1 200 ");
+        node.put("/eureka/apps/A/i-1/metadata?changed=true").expect(200);
+
+        assertThat(slowly(uncompressed).read(true).head())
+                .startsWith("HTTP/1.1 503 ")
+                .contains("\r\nRetry-After: 1\r\n");
         // A resource answers this request.
         HttpAnswer refused = node.get("/eureka/apps").expect(503);
         assertThat(refused.header("Retry-After")).isEqualTo("1");
         node.get("/eureka/apps/A/i-1").expect(200);
 
         Eventually.until(() -> node.getJson("/eureka/apps").status() == 200);
+        node.budget.giveBack(Share.UNREAD_ANSWERS, taken);
         assertThatThrownBy(
                         () -> new DataInputStream(slow.get(0).socket().getInputStream()).readFully(new byte[7_000_000]))
                 .isInstanceOf(IOException.class);

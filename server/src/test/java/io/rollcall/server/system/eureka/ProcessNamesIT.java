@@ -81,6 +81,10 @@ class ProcessNamesIT {
                 "--eureka.instance.ip-address=127.0.0.1",
                 "--eureka.instance.instance-id=1",
                 "--eureka.instance.lease-renewal-interval-in-seconds=1",
+                // A registration that races with a change of status can send the old status with the new timestamp.
+                "--eureka.client.on-demand-update-status-change=false",
+                "--eureka.client.initial-instance-info-replication-interval-seconds=1",
+                "--eureka.client.instance-info-replication-interval-seconds=1",
                 // The class path also has the server, whose Jersey the client would prefer.
                 "--eureka.client.jersey.enabled=false",
                 "--eureka.client.fetch-registry=false"));
