@@ -218,6 +218,8 @@ public final class RecordWriter {
     public void adoptRecordsOf(NodeId former) {
         for (RegistryRecord record : table.writtenBy(former)) {
             if (record instanceof InstanceRecord stored) {
+                // A hold of another node's record keeps its origin, or it would bring back a removed instance.
+                boolean isOwn = stored.origin().writer().equals(former);
                 write(new InstanceRecord(
                         stored.key(),
                         stored.version(),
@@ -225,7 +227,7 @@ public final class RecordWriter {
                         stored.reason(),
                         table.nextDot(),
                         stored.process(),
-                        stored.hold().carriedOver()));
+                        isOwn ? stored.hold().carriedOver() : stored.hold()));
             } else if (record instanceof OverrideRecord stored) {
                 write(new OverrideRecord(stored.key(), stored.status(), stored.stamp(), table.nextDot()));
             }

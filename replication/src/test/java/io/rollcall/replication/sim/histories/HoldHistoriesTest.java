@@ -8,6 +8,7 @@ import io.rollcall.replication.record.HoldReason;
 import io.rollcall.replication.record.HoldState;
 import io.rollcall.replication.record.HoldState.Conclusion;
 import io.rollcall.replication.record.InstanceRecord;
+import io.rollcall.replication.record.NodeId;
 import io.rollcall.replication.record.Version;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.replication.sim.Machine;
@@ -121,6 +122,27 @@ class HoldHistoriesTest {
         if (homeEnds) {
             home.crash();
         }
+
+        story.network.heal();
+        story.kernel.observe(
+                host -> assertThat(third.running().record(key("x"))).isNull());
+        story.pass(15);
+
+        assertThat(peer.running().record(key("x"))).isNull();
+    }
+
+    @Test
+    void a_skip_that_a_new_incarnation_writes_again_brings_no_instance_back() {
+        story.cutOff(peer);
+        skipAt(peer);
+        story.cancel(home, "x");
+        while (third.running().record(key("x")) != null) {
+            story.pass(1);
+        }
+        NodeId former = peer.replica().self();
+        peer.replica().peering().namesakeReported(new NodeId(former.name(), former.incarnation() + 1));
+        story.pass(15);
+        assertThat(record(peer).dot().writer()).isGreaterThan(former);
 
         story.network.heal();
         story.kernel.observe(
