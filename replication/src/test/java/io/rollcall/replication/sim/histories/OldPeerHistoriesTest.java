@@ -5,18 +5,26 @@ import static io.rollcall.replication.InstanceFixtures.up;
 import static io.rollcall.testkit.Instances.registered;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.rollcall.client.model.ActionType;
+import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.client.model.RegisteredInstance;
+import io.rollcall.client.model.Registration;
 import io.rollcall.replication.replica.request.ClientChange;
+import io.rollcall.replication.replica.request.EurekaReconciliation;
 import io.rollcall.replication.replica.request.RequestOutcome;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.ReplicationCounter;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import io.rollcall.replication.sim.Machine;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two Rollcall nodes receive requests from one old Eureka server, but not always the same ones. */
 class OldPeerHistoriesTest {
@@ -223,6 +231,36 @@ class OldPeerHistoriesTest {
         registersThroughPeer(at, "k", Story.START);
         Objects.requireNonNull(at.replica().get(key("k"))).lease().markCopied();
         story.pass(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 3, 15})
+    void the_polls_of_one_node_keep_an_instance_that_both_copied_before_they_met(int secondsApart) {
+        story.cutOff(other);
+        copiesFromList(one);
+        story.pass(secondsApart);
+        copiesFromList(other);
+        story.network.heal();
+        story.pass(15);
+
+        for (int polls = 0; polls < 12; polls++) {
+            RegisteredInstance listed = renewingAtServer();
+            List<Machine> renewing = story.machines().stream()
+                    .filter(at -> at.replica().peering().compare(listed) == EurekaReconciliation.Result.COPIED)
+                    .toList();
+            assertThat(renewing).containsExactly(other);
+            copiesFromList(other);
+            story.pass(29);
+            assertThat(story.shownEverywhere("k")).isTrue();
+        }
+    }
+
+    /** The instance in a list of the server. Its renewal is recent during the whole test. */
+    private static RegisteredInstance renewingAtServer() {
+        long renewedAt = Story.START + Duration.ofHours(1).toMillis();
+        return new RegisteredInstance(
+                up("k").withLastDirtyTimestamp(Story.START),
+                new Registration(InstanceStatus.UNKNOWN, 0, renewedAt, 0, 0, 0, ActionType.ADDED, false));
     }
 
     @Test

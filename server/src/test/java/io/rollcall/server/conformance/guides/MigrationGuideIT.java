@@ -105,11 +105,18 @@ class MigrationGuideIT {
             }
         }
 
-        /** Waits until the polls of a node renew the fleet, whose servers do not replicate to the node yet. */
-        void awaitPolled(String node) {
-            Eventually.until(
-                    "a poll by " + node,
-                    () -> at(node).cluster().at("/eureka/peers/0/met/copied").asInt() >= NetflixFleet.SIZE);
+        /**
+         * Waits until polls renew the fleet, whose servers do not replicate to the nodes yet. Only an instance's home
+         * renews it. That is the second node if it has read a server before it got the first node's records.
+         */
+        void awaitPolled() {
+            Eventually.asserted(() -> assertThat(copiesAt("new-1") + copiesAt("new-2"))
+                    .as(machines::outputs)
+                    .isGreaterThanOrEqualTo(NetflixFleet.SIZE));
+        }
+
+        private int copiesAt(String node) {
+            return at(node).cluster().at("/eureka/peers/0/met/copied").asInt();
         }
 
         void awaitFleet(String machine) {
@@ -200,7 +207,7 @@ class MigrationGuideIT {
 
             migration.carryOut("node");
             migration.carryOutAtSecond("node");
-            migration.awaitPolled("new-1");
+            migration.awaitPolled();
             migration.carryOut("nodes-stopped");
             migration.carryOut("node");
             migration.carryOutAtSecond("node");
