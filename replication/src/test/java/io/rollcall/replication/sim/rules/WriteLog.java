@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** All writes of all nodes in a run. No node has this knowledge; the checks of vectors use it. */
@@ -121,16 +122,19 @@ public final class WriteLog {
         return null;
     }
 
-    /**
-     * Whether the writer of this record, or of a newer one, is retired. All records of a retired writer count as
-     * deleted.
-     */
+    /** Whether this record, or a newer one, counts as deleted because its writer is retired. */
     private static boolean wasRetired(RegistryRecord written, List<RegistryRecord> all, Map<String, Long> retired) {
+        Predicate<NodeId> isRetired = node -> node.incarnation() <= retired.getOrDefault(node.name(), -1L);
         return !retired.isEmpty()
-                && all.stream()
-                        .filter(other -> !written.isNewerThan(other))
-                        .map(other -> other.dot().writer())
-                        .anyMatch(writer -> writer.incarnation() <= retired.getOrDefault(writer.name(), -1L));
+                && all.stream().anyMatch(other -> !written.isNewerThan(other) && endsWithWriter(other, isRetired));
+    }
+
+    /** A hold ends with the record that it was written for, once that record's writer and home are both retired. */
+    private static boolean endsWithWriter(RegistryRecord record, Predicate<NodeId> isRetired) {
+        return isRetired.test(record.dot().writer())
+                || (record instanceof InstanceRecord instance
+                        && isRetired.test(instance.origin().writer())
+                        && isRetired.test(instance.version().home()));
     }
 
     private boolean wasCollected(RegistryRecord written, List<RegistryRecord> all, long before) {

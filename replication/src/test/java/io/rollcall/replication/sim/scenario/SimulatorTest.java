@@ -81,6 +81,13 @@ class SimulatorTest {
         assertThat(run(3_002_872, 1).runs()).isOne();
     }
 
+    /** A new node retires an instance's home, and then pulls a hold that was written beyond a partition. */
+    @Test
+    @Tag("system")
+    void a_hold_ends_with_the_retired_writer_of_its_record() {
+        assertThat(run(9_501_123, 1).runs()).isOne();
+    }
+
     @Test
     void one_seed_gives_one_run() {
         for (long seed = 1; seed <= Repetitions.of(1); seed++) {
