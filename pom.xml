@@ -48,75 +48,76 @@
     <!-- The libraries for applications set this to false: they are published. -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <api.skip>${maven.deploy.skip}</api.skip>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
+    <!-- The libraries run inside applications, so they need no newer Java than Spring Boot does. -->
+    <libraries.java>17</libraries.java>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed stamp makes two builds of one commit byte for byte the same. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <!-- .mvn/maven.config has the versions of three plugins, because modules without this parent use them too. -->
-    <jackson.version>2.22.4</jackson.version>
-    <jersey.version>3.1.12</jersey.version>
-    <grizzly.version>4.0.2</grizzly.version>
-    <woodstox.version>7.2.2</woodstox.version>
+    <jackson.version>2.23.1</jackson.version>
+    <jersey.version>4.0.3</jersey.version>
+    <grizzly.version>5.0.4</grizzly.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
+    <woodstox.version>7.4.0</woodstox.version>
     <caffeine.version>3.3.1</caffeine.version>
-    <protobuf.version>4.32.1</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <dnsjava.version>3.7.1</dnsjava.version>
-    <nimbus.version>10.10</nimbus.version>
+    <nimbus.version>10.11.2</nimbus.version>
     <!-- Preact 10.28.0 loses rows of a table. -->
     <preact.version>10.26.4</preact.version>
     <uplot.version>1.6.30</uplot.version>
-    <ratis.version>3.3.0</ratis.version>
-    <!-- The ones that Ratis, Jersey, Woodstox and Jackson are built with. -->
+    <ratis.version>3.3.1</ratis.version>
+    <!-- The ones that Ratis, Jersey and Woodstox are built with. -->
     <ratis.thirdparty.version>1.1.0</ratis.thirdparty.version>
-    <jaxrs.version>3.1.0</jaxrs.version>
-    <stax2.version>4.3.0</stax2.version>
-    <snakeyaml.version>2.5</snakeyaml.version>
+    <jaxrs.version>4.0.0</jaxrs.version>
+    <stax2.version>4.4.0</stax2.version>
     <!-- For the Nacos port. -->
     <conscrypt.version>2.10.0</conscrypt.version>
     <grpc.version>1.86.0</grpc.version>
-    <!-- The one that this gRPC is built with. -->
-    <guava.version>33.7.2-jre</guava.version>
+    <guava.version>33.8.0-jre</guava.version>
     <picocli.version>4.7.7</picocli.version>
-    <micrometer.version>1.17.4</micrometer.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <!-- The one that this Micrometer is built with. -->
-    <prometheus.client.version>1.7.0</prometheus.client.version>
+    <prometheus.client.version>1.10.0</prometheus.client.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
     <oldest.slf4j.version>1.7.30</oldest.slf4j.version>
     <oldest.jackson.version>2.16.0</oldest.jackson.version>
     <refused.jackson.version>2.15.4</refused.jackson.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <junit.version>5.14.5</junit.version>
+    <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <archunit.version>1.5.1</archunit.version>
-    <wiremock.version>3.13.2</wiremock.version>
-    <json-schema.version>1.5.8</json-schema.version>
+    <wiremock.version>3.13.3</wiremock.version>
+    <json-schema.version>3.0.9</json-schema.version>
     <keycloak.version>26.4.7</keycloak.version>
-    <selenium.version>4.52.0</selenium.version>
+    <selenium.version>4.55.0</selenium.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jazzer.version>0.30.0</jazzer.version>
-    <surefire.version>3.5.5</surefire.version>
+    <surefire.version>3.7.0</surefire.version>
     <!-- The starter is compiled with these. The profiles of client/spring-test name the others that it runs with. -->
     <spring.boot.version>3.5.16</spring.boot.version>
     <spring.cloud.version>2025.0.0</spring.cloud.version>
     <spring.admin.version>3.5.9</spring.admin.version>
     <spring.jackson.version>2.21.4</spring.jackson.version>
     <spring.logback.version>1.5.34</spring.logback.version>
+    <spring.junit.version>5.14.5</spring.junit.version>
     <!-- Real Eureka clients for the interop tests; Boot's version is the one this line of Spring Cloud is built on. -->
     <spring.eureka.version>4.3.1</spring.eureka.version>
     <eureka.boot.version>3.5.8</eureka.boot.version>
     <netflix.eureka.version>2.0.5</netflix.eureka.version>
-    <!-- The newest that still runs on JDK 17. -->
-    <errorprone.version>2.42.0</errorprone.version>
-    <nullaway.version>0.12.10</nullaway.version>
-    <palantir.version>2.74.0</palantir.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <palantir.version>2.103.0</palantir.version>
 
     <!-- Tests end too soon to gain from the optimizing compiler, or from a heap that grows step by step. -->
     <test.jvm.speed>-Xms1g -Xmx1g -Xmn384m -XX:MetaspaceSize=192m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m</test.jvm.speed>
     <!-- The default of 10,000 iterations costs a tenth of a second for each key store that a test writes. -->
     <test.jvm.keys>-Dkeystore.pkcs12.keyPbeIterationCount=1 -Dkeystore.pkcs12.certPbeIterationCount=1 -Dkeystore.pkcs12.macIterationCount=1</test.jvm.keys>
-    <!-- The last three flags keep JDK 25 from warning of Netty. -->
+    <!-- The last two flags keep the JVM from warning of Netty. Java 17, on which CI also tests the client, ignores one. -->
     <test.jvm.flags>${test.jvm.speed} ${test.jvm.keys} -Djava.awt.headless=true -XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.flags>
     <test.forks>2</test.forks>
     <!-- Ends a test that hangs. No test of the first level has a limit of its own. -->
@@ -369,22 +370,22 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-antrun-plugin</artifactId>
-          <version>3.1.0</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-shade-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.6.2</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -423,22 +424,22 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-javadoc-plugin</artifactId>
-          <version>3.11.3</version>
+          <version>3.12.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-assembly-plugin</artifactId>
-          <version>3.7.1</version>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.0</version>
+          <version>3.16.0</version>
           <configuration>
             <parameters>true</parameters>
             <compilerArgs>
@@ -450,7 +451,7 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.5.1</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
@@ -473,8 +474,8 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.2</version>
-        <!-- Runs with the parent, before the first module. An older Maven than 3.6.3 refuses the plugin and says why. -->
+        <version>3.8.0</version>
+        <!-- Runs with the parent, before the first module. -->
         <inherited>false</inherited>
         <executions>
           <execution>
@@ -484,9 +485,13 @@
             <configuration>
               <rules>
                 <requireJavaVersion>
-                  <version>[17,)</version>
-                  <message>Rollcall is built with JDK 17 or later; Maven uses ${java.version} in ${java.home}. Set JAVA_HOME to a newer JDK.</message>
+                  <version>[25,)</version>
+                  <message>Rollcall is built with JDK 25 or later; Maven uses ${java.version} in ${java.home}. Set JAVA_HOME to a newer JDK.</message>
                 </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                  <message>Rollcall is built with Maven 3.10 or later, and this is ${maven.version}. Install a newer Maven.</message>
+                </requireMavenVersion>
                 <requireProperty>
                   <property>project.home</property>
                   <regex>${project.home.pattern}</regex>
@@ -501,7 +506,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>1.7.3</version>
+        <version>1.10.2</version>
         <configuration>
           <flattenMode>ossrh</flattenMode>
           <updatePomFile>true</updatePomFile>
@@ -727,7 +732,7 @@
         <test.forks>1</test.forks>
       </properties>
     </profile>
-    <!-- mvn verify -Pchecks, with JDK 17: compiler warnings, Error Prone, NullAway, format and dependencies. -->
+    <!-- mvn verify -Pchecks: compiler warnings, Error Prone, NullAway, format and dependencies. -->
     <profile>
       <id>checks</id>
       <build>
@@ -816,7 +821,7 @@
           <plugin>
             <groupId>com.github.siom79.japicmp</groupId>
             <artifactId>japicmp-maven-plugin</artifactId>
-            <version>0.27.0</version>
+            <version>1.1.0</version>
             <configuration>
               <skip>${api.skip}</skip>
               <oldVersion>

@@ -13,6 +13,7 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
+    <maven.compiler.release>${libraries.java}</maven.compiler.release>
     <surefire.useModulePath>false</surefire.useModulePath>
   </properties>
 

@@ -67,7 +67,6 @@
     <dependency>
       <groupId>org.glassfish.jersey.inject</groupId>
       <artifactId>jersey-hk2</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.woodstox</groupId>
@@ -259,7 +258,7 @@
                     <exclude>META-INF/license/**</exclude>
                   </excludes>
                 </filter>
-                <!-- From Java 18 on, the JVM would take dnsjava as the provider of all its name look-ups. -->
+                <!-- The JVM would take dnsjava as the provider of all its name look-ups. -->
                 <filter>
                   <artifact>dnsjava:dnsjava</artifact>
                   <excludes>
@@ -312,7 +311,7 @@
                     <Implementation-Title>Rollcall</Implementation-Title>
                     <Implementation-Version>${project.version}</Implementation-Version>
                     <Multi-Release>true</Multi-Release>
-                    <!-- Netty asks for this entry on JDK 22 and later. -->
+                    <!-- Netty and Conscrypt load native libraries. -->
                     <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                   </manifestEntries>
                 </transformer>
@@ -411,7 +410,7 @@
           <plugin>
             <groupId>org.cyclonedx</groupId>
             <artifactId>cyclonedx-maven-plugin</artifactId>
-            <version>2.9.1</version>
+            <version>2.9.3</version>
             <executions>
               <execution>
                 <goals>

@@ -14,6 +14,7 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
+    <maven.compiler.release>${libraries.java}</maven.compiler.release>
     <!-- The last release has no such library. Remove this line after the next one, and add the jar to .ci/build-releases. -->
     <api.skip>true</api.skip>
   </properties>

@@ -14,11 +14,13 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
+    <maven.compiler.release>${libraries.java}</maven.compiler.release>
     <servlet.gateway>spring-cloud-starter-gateway-server-webmvc</servlet.gateway>
     <reactive.gateway>spring-cloud-gateway-server</reactive.gateway>
     <!-- Those of this Spring Boot instead of the server's: users have them too. -->
     <jackson.version>${spring.jackson.version}</jackson.version>
     <logback.version>${spring.logback.version}</logback.version>
+    <junit.version>${spring.junit.version}</junit.version>
   </properties>
 
   <dependencyManagement>

@@ -14,9 +14,11 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
+    <maven.compiler.release>${libraries.java}</maven.compiler.release>
     <!-- Those of this Spring Boot instead of the server's. -->
     <jackson.version>${spring.jackson.version}</jackson.version>
     <logback.version>${spring.logback.version}</logback.version>
+    <junit.version>${spring.junit.version}</junit.version>
   </properties>
 
   <dependencyManagement>

@@ -51,7 +51,7 @@ public record Server(String name, int port, TestProcess process) implements Auto
         Path data = Files.createTempDirectory("rollcall-benchmark-");
         program.environment().put("ROLLCALL_DATA_DIR", data.toString());
         Server node = start(name, port, program);
-        var unused = node.process.ended().thenRun(() -> {
+        var _ = node.process.ended().thenRun(() -> {
             try {
                 Disk.remove(data);
             } catch (IOException failed) {

@@ -29,7 +29,7 @@ class ScriptFlagsTest {
 
     @Test
     void a_given_garbage_collector_replaces_that_of_the_script() throws Exception {
-        Path release = Files.writeString(folder.resolve("release"), "JAVA_VERSION=\"17.0.15\"\n");
+        Path release = Files.writeString(folder.resolve("release"), "JAVA_VERSION=\"25.0.1\"\n");
 
         List<String> flags = StartScript.flags(Path.of("../server/bin/rollcall"), release, List.of("-XX:+UseSerialGC"));
 

@@ -253,6 +253,7 @@ final class Demand {
     }
 
     /** Blocks for the rest of a wait, unless this thread is an event loop. An interrupted thread stays interrupted. */
+    @SuppressWarnings("ReferenceEquality") // a future stands for one wait
     void await(CompletableFuture<Void> wait, String name) {
         if (wait.isDone()) {
             return;

@@ -173,6 +173,7 @@ final class Poller {
         CompletableFuture<Void> unused = refresh();
     }
 
+    @SuppressWarnings("ReferenceEquality") // a future stands for one round
     private void fetchDelta(CompletableFuture<Void> current) {
         failover.send(new RegistryRequest.FetchDelta(), reply -> {
             if (round != current) {
@@ -190,6 +191,7 @@ final class Poller {
         });
     }
 
+    @SuppressWarnings("ReferenceEquality") // a future stands for one round
     private void fetchAll(CompletableFuture<Void> current) {
         // After a failure, a refused delta would count as a recovery of the server.
         needsFullList = true;

@@ -175,7 +175,7 @@ public final class HttpConnection implements AutoCloseable {
                 return count;
             }
 
-            /** Reads the size of the next chunk, or the trailers after the last one. */
+            // Reads the size of the next chunk, or the trailers after the last one.
             private boolean next() throws IOException {
                 if (left == -2) {
                     return false;

@@ -102,18 +102,19 @@ public final class PeerReplicator {
 
     /** Acts on the home's answer to a forwarded renewal; null if there is none. */
     void homeAnswered(InstanceKey key, @Nullable Result answer) {
-        if (answer instanceof Result.Renewed) {
-            replica.counters().count(ReplicationCounter.FORWARD_RENEWED);
-        } else if (answer instanceof Result.NotFound) {
-            // 404: the peer lacks the instance, or has an older one. It gets the full registration.
-            replica.counters().count(ReplicationCounter.FORWARD_UNKNOWN);
-            replica.peering().takeOver(key, ReplicationCounter.TAKEOVER_UNKNOWN);
-        } else if (answer instanceof Result.Conflict conflict) {
-            // 409: the peer has a newer copy, which replaces the one here.
-            replica.counters().count(ReplicationCounter.FORWARD_NEWER);
-            replica.peering().takeOverNewer(key, conflict.stored());
-        } else {
-            replica.peering().takeOver(key, ReplicationCounter.TAKEOVER_UNANSWERED);
+        switch (answer) {
+            case Result.Renewed _ -> replica.counters().count(ReplicationCounter.FORWARD_RENEWED);
+            case Result.NotFound _ -> {
+                // 404: the peer lacks the instance, or has an older one. It gets the full registration.
+                replica.counters().count(ReplicationCounter.FORWARD_UNKNOWN);
+                replica.peering().takeOver(key, ReplicationCounter.TAKEOVER_UNKNOWN);
+            }
+            case Result.Conflict conflict -> {
+                // 409: the peer has a newer copy, which replaces the one here.
+                replica.counters().count(ReplicationCounter.FORWARD_NEWER);
+                replica.peering().takeOverNewer(key, conflict.stored());
+            }
+            case null, default -> replica.peering().takeOver(key, ReplicationCounter.TAKEOVER_UNANSWERED);
         }
     }
 

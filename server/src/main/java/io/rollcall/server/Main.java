@@ -36,8 +36,8 @@ public final class Main {
     }
 
     /**
-     * With one or two processors, Java 17 does without its common pool, and its HTTP client starts a thread for each answer
-     * of a peer. Must run before the first use of that pool.
+     * The JDK's HTTP client completes all responses in the common pool, which has one thread on one or two processors. A
+     * second thread keeps one peer's long response from delaying the others. Must run before the first use of that pool.
      */
     static void enableCommonPool(Properties system, int processors) {
         if (processors <= 2) {

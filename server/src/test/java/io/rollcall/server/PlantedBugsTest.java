@@ -35,12 +35,10 @@ class PlantedBugsTest {
     Path directory = Path.of("");
 
     @BeforeAll
-    static void the_linters_run_in_the_profile_checks_with_17() {
+    static void the_linters_run_in_the_profile_checks() {
         assumeTrue(
                 System.getProperty("java.class.path").contains("error_prone_core"),
                 "the linters are part of the profile checks: mvn verify -Pchecks");
-        int feature = Runtime.version().feature();
-        assumeTrue(feature == 17, () -> "lints differ between releases; the build is made with 17, this is " + feature);
     }
 
     private static Document pom() throws Exception {
@@ -85,7 +83,7 @@ class PlantedBugsTest {
         command.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC"));
         command.addAll(texts(pom().getElementsByTagName("arg")));
         String classPath = System.getProperty("java.class.path");
-        command.addAll(List.of("-processorpath", classPath, "-cp", classPath, "--release", "17"));
+        command.addAll(List.of("-processorpath", classPath, "-cp", classPath, "--release", "25"));
         command.addAll(List.of("-d", directory.resolve("classes").toString()));
         command.add(planted("package-info").toString());
         for (String name : names) {

@@ -29,8 +29,7 @@ class StartScriptTest {
     private static final String LISTING = "-XX:DumpLoadedClassList=/dev/fd/9";
     private static final String PORT_CLASS =
             TCPNIOServerConnection.class.getName().replace('.', '/');
-    private static final String SAYS =
-            """
+    private static final String SAYS = """
             #!/bin/sh
             env | grep '^ROLLCALL' | sed 's/^/env /'
             echo "umask $(umask)"
@@ -62,8 +61,7 @@ class StartScriptTest {
         Files.writeString(folder.resolve("jdk/lib/modules"), "classes");
     }
 
-    private List<String> started(String version, Map<String, String> environment, String... arguments)
-            throws IOException {
+    private TestProcess start(String version, Map<String, String> environment, String... arguments) throws IOException {
         Files.writeString(folder.resolve("jdk/release"), "JAVA_VERSION=\"" + version + "\"\n");
         List<String> command = new ArrayList<>(List.of("bash", script.toString()));
         command.addAll(List.of(arguments));
@@ -74,17 +72,24 @@ class StartScriptTest {
         builder.environment().remove("HOME");
         builder.environment().putAll(environment);
         builder.environment().values().removeIf(String::isEmpty);
-        TestProcess process = TestProcess.start(builder, line -> {});
+        return TestProcess.start(builder, line -> {});
+    }
+
+    private List<String> started(Map<String, String> environment, String... arguments) throws IOException {
+        TestProcess process = start("25.0.1", environment, arguments);
         int exit = process.awaitEnd(Duration.ofSeconds(20));
         assertThat(exit).as(process.output()).isZero();
-        Eventually.until("the builder has ended", () -> ProcessHandle.allProcesses()
-                .noneMatch(other -> other.info().commandLine().orElse("").contains(folder + "/")));
+        Eventually.until(
+                "the builder has ended",
+                () -> ProcessHandle.allProcesses()
+                        .noneMatch(
+                                other -> other.info().commandLine().orElse("").contains(folder + "/")));
         return process.output().lines().toList();
     }
 
     @Test
     void the_script_passes_its_arguments_to_the_jar() throws Exception {
-        List<String> given = started("17.0.15", Map.of(), "serve", "--name", "a b");
+        List<String> given = started(Map.of(), "serve", "--name", "a b");
 
         assertThat(given.subList(given.indexOf("-jar"), given.size()))
                 .containsExactly("-jar", folder.resolve("rollcall.jar").toString(), "serve", "--name", "a b");
@@ -97,14 +102,14 @@ class StartScriptTest {
                 shims.resolve("java"), "#!/bin/sh\necho '    java.home = " + folder.resolve("jdk") + "' >&2\n");
         assertThat(shim.toFile().setExecutable(true)).isTrue();
 
-        assertThat(started("25.0.1", Map.of("JAVA_HOME", "", "PATH", shims + ":" + System.getenv("PATH"))))
+        assertThat(started(Map.of("JAVA_HOME", "", "PATH", shims + ":" + System.getenv("PATH"))))
                 .contains("--sun-misc-unsafe-memory-access=allow", "-jar");
     }
 
     @Test
     void own_flags_come_after_those_of_the_script_and_are_no_setting_of_the_node() throws Exception {
         List<String> given =
-                started("17.0.15", Map.of("ROLLCALL_JAVA_OPTS", "-Xmx3g -XX:+UseParallelGC", "ROLLCALL_PORT", "9000"));
+                started(Map.of("ROLLCALL_JAVA_OPTS", "-Xmx3g -XX:+UseParallelGC", "ROLLCALL_PORT", "9000"));
 
         assertThat(given).containsSubsequence("-XX:+ExitOnOutOfMemoryError", "-Xmx3g", "-XX:+UseParallelGC", "-jar");
         assertThat(given.stream().filter(line -> line.startsWith("env")).toList())
@@ -115,43 +120,40 @@ class StartScriptTest {
     /** The JVM does not start if the user's minimum is above the script's maximum. */
     @Test
     void a_ratio_of_free_heap_from_the_user_replaces_both_of_the_script() throws Exception {
-        assertThat(started("17.0.15", Map.of())).contains("-XX:G1PeriodicGCInterval=60000", "-XX:MaxHeapFreeRatio=40");
-        assertThat(started("17.0.15", Map.of("ROLLCALL_JAVA_OPTS", "-XX:MinHeapFreeRatio=50")))
+        assertThat(started(Map.of())).contains("-XX:G1PeriodicGCInterval=60000", "-XX:MaxHeapFreeRatio=40");
+        assertThat(started(Map.of("ROLLCALL_JAVA_OPTS", "-XX:MinHeapFreeRatio=50")))
                 .filteredOn(flag -> flag.contains("HeapFreeRatio"))
                 .containsExactly("-XX:MinHeapFreeRatio=50");
-        assertThat(started("17.0.15", Map.of("JAVA_TOOL_OPTIONS", "-Xminf0.5")))
-                .noneMatch(flag -> flag.contains("HeapFreeRatio"));
+        assertThat(started(Map.of("JAVA_TOOL_OPTIONS", "-Xminf0.5"))).noneMatch(flag -> flag.contains("HeapFreeRatio"));
     }
 
     /** The JVM does not start with two of them. */
     @Test
     void the_garbage_collector_of_the_user_replaces_that_of_the_script() throws Exception {
-        assertThat(started("17.0.15", Map.of("ROLLCALL_JAVA_OPTS", "-Xmx3g -XX:+UseZGC -Xlog:gc")))
+        assertThat(started(Map.of("ROLLCALL_JAVA_OPTS", "-Xmx3g -XX:+UseZGC -Xlog:gc")))
                 .contains("-XX:+UseZGC")
                 .noneMatch(flag -> flag.contains("G1") || flag.contains("Pause"));
-        assertThat(started("17.0.15", Map.of("ROLLCALL_JAVA_OPTS", "-XX:+UseNUMA -Xlog:GC ")))
+        assertThat(started(Map.of("ROLLCALL_JAVA_OPTS", "-XX:+UseNUMA -Xlog:GC ")))
                 .contains("-XX:+UseG1GC", "-XX:MaxGCPauseMillis=20");
     }
 
-    @Test
-    void each_java_is_given_only_flags_that_it_knows() throws Exception {
-        assertThat(started("21.0.8", Map.of())).noneMatch(flag -> flag.contains("sun-misc-unsafe"));
-        assertThat(started("25.0.1", Map.of())).contains("--sun-misc-unsafe-memory-access=allow");
+    @ParameterizedTest
+    @CsvSource({"1.8.0_402", "17.0.15", "24"})
+    void an_older_java_is_rejected_with_its_version(String version) throws Exception {
+        TestProcess process = start(version, Map.of());
+
+        assertThat(process.awaitEnd(Eventually.PATIENCE)).isEqualTo(2);
+        assertThat(process.output())
+                .contains(folder.resolve("jdk") + " has Java " + version + ", but Rollcall needs Java 25 or later")
+                .doesNotContain("-jar");
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "17, false",
-        "17.0.8, false",
-        "17.0.15, true",
-        "17.0.20.1, true",
-        "21.0.1, false",
-        "25, true",
-        "25.0.1, true"
-    })
-    void only_a_jvm_with_the_flag_trims_its_native_heap(String version, boolean hasFlag) throws Exception {
-        assertThat(started(version, Map.of()).contains("-XX:TrimNativeHeapInterval=60000"))
-                .isEqualTo(hasFlag && Files.exists(Path.of("/etc/ld.so.cache")));
+    @Test
+    void only_a_node_trims_its_native_heap() throws Exception {
+        String flag = "-XX:TrimNativeHeapInterval=60000";
+
+        assertThat(started(Map.of()).contains(flag)).isEqualTo(Files.exists(Path.of("/etc/ld.so.cache")));
+        assertThat(started(Map.of(), "ls")).doesNotContain(flag);
     }
 
     @ParameterizedTest
@@ -197,7 +199,7 @@ class StartScriptTest {
 
     /** Starts a node on a machine whose files below /sys all have this content. */
     private List<String> startedWithKernelFiles(String content, String options) throws IOException {
-        return started("17.0.15", Map.of("PATH", pathWithKernelFiles(content), "ROLLCALL_JAVA_OPTS", options));
+        return started(Map.of("PATH", pathWithKernelFiles(content), "ROLLCALL_JAVA_OPTS", options));
     }
 
     private String pathWithKernelFiles(String content) throws IOException {
@@ -218,7 +220,6 @@ class StartScriptTest {
     void the_heap_share_of_the_image_stays_unless_the_user_sets_one(
             String variable, String options, boolean stays, boolean isSmallHeap) throws Exception {
         List<String> given = started(
-                "17.0.15",
                 Map.of("PATH", pathWithKernelFiles("2147483648"), "ROLLCALL_HEAP_PERCENT", "60", variable, options));
 
         assertThat(given.contains("-XX:MaxRAMPercentage=60")).isEqualTo(stays);
@@ -230,7 +231,7 @@ class StartScriptTest {
     void where_no_archive_can_be_kept_it_starts_without_one() throws Exception {
         Path taken = Files.createFile(folder.resolve("file"));
 
-        assertThat(started("21.0.8", Map.of("XDG_CACHE_HOME", taken.toString())))
+        assertThat(started(Map.of("XDG_CACHE_HOME", taken.toString())))
                 .contains("-jar")
                 .doesNotContain(LISTING);
     }
@@ -239,10 +240,8 @@ class StartScriptTest {
     void the_archive_beside_the_jar_replaces_that_of_the_user() throws Exception {
         Path installed = Files.createFile(folder.resolve("rollcall.jsa"));
 
-        for (String version : List.of("17.0.15", "25.0.1")) {
-            assertThat(started(version, Map.of()).stream().filter(flag -> flag.contains("Archive")))
-                    .containsExactly("-XX:SharedArchiveFile=" + installed);
-        }
+        assertThat(started(Map.of()).stream().filter(flag -> flag.contains("Archive")))
+                .containsExactly("-XX:SharedArchiveFile=" + installed);
     }
 
     @Test
@@ -250,11 +249,11 @@ class StartScriptTest {
         Path ofNode = Files.createFile(folder.resolve("rollcall.jsa"));
         Path ofCommands = Files.createFile(folder.resolve("rollcall-commands.jsa"));
 
-        assertThat(started("17.0.15", Map.of(), "ls").stream().filter(flag -> flag.contains("Archive")))
+        assertThat(started(Map.of(), "ls").stream().filter(flag -> flag.contains("Archive")))
                 .containsExactly("-XX:SharedArchiveFile=" + ofCommands);
-        assertThat(started("17.0.15", Map.of(), "--at", "a", "--json", "--namespace=dev", "ls"))
+        assertThat(started(Map.of(), "--at", "a", "--json", "--namespace=dev", "ls"))
                 .contains("-XX:SharedArchiveFile=" + ofCommands);
-        assertThat(started("17.0.15", Map.of(), "serve").stream().filter(flag -> flag.contains("Archive")))
+        assertThat(started(Map.of(), "serve").stream().filter(flag -> flag.contains("Archive")))
                 .containsExactly("-XX:SharedArchiveFile=" + ofNode);
     }
 
@@ -263,31 +262,28 @@ class StartScriptTest {
         Path home =
                 Files.createDirectories(folder.resolve("home/.cache/rollcall")).resolve("../..");
         Files.setPosixFilePermissions(home.resolve(".cache/rollcall"), PosixFilePermissions.fromString("rwxrwxrwx"));
-        Path planted = Files.writeString(home.resolve(".cache/rollcall/java-21.jsa"), "from another user");
+        Path planted = Files.writeString(home.resolve(".cache/rollcall/java-25.jsa"), "from another user");
 
-        assertThat(started("21.0.8", Map.of("XDG_CACHE_HOME", "", "HOME", home.toString())))
+        assertThat(started(Map.of("XDG_CACHE_HOME", "", "HOME", home.toString())))
                 .contains(LISTING);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(home.resolve(".cache/rollcall"))))
                 .isEqualTo("rwx------");
         assertThat(planted).doesNotExist();
-        assertThat(started("21.0.8", Map.of("XDG_CACHE_HOME", "")))
-                .contains("-jar")
-                .doesNotContain(LISTING);
+        assertThat(started(Map.of("XDG_CACHE_HOME", ""))).contains("-jar").doesNotContain(LISTING);
     }
 
     @Test
     void a_node_lists_its_classes_until_it_has_an_archive_of_this_jar_and_jvm() throws Exception {
-        Path archive = buildArchive("java-17-", PORT_CLASS, "serve");
+        Path archive = buildArchive("java-25-", PORT_CLASS, "serve");
         String use = "-XX:SharedArchiveFile=" + archive;
 
         assertThat(archive).hasContent(PORT_CLASS);
-        assertThat(started("17.0.15", Map.of(), "--port", "0")).contains(use).doesNotContain(LISTING);
-        assertThat(started("17.0.15", Map.of(), "doctor")).contains(use).doesNotContain(LISTING);
-        assertThat(started("17.0.15", Map.of("ROLLCALL_JAVA_OPTS", "-XX:+UseZGC")))
-                .doesNotContain(use);
+        assertThat(started(Map.of(), "--port", "0")).contains(use).doesNotContain(LISTING);
+        assertThat(started(Map.of(), "doctor")).contains(use).doesNotContain(LISTING);
+        assertThat(started(Map.of("ROLLCALL_JAVA_OPTS", "-XX:+UseZGC"))).doesNotContain(use);
         for (String changed : List.of("rollcall.jar", "jdk/lib/modules")) {
             Files.writeString(folder.resolve(changed), "another version");
-            Path next = buildArchive("java-17-", PORT_CLASS + " " + changed, "serve");
+            Path next = buildArchive("java-25-", PORT_CLASS + " " + changed, "serve");
             assertThat(archive).doesNotExist();
             archive = next;
         }
@@ -295,7 +291,7 @@ class StartScriptTest {
 
     /** Runs a command that loads these classes, and returns the archive. */
     private Path buildArchive(String prefix, String classes, String command) throws IOException {
-        assertThat(started("17.0.15", Map.of("LOADS", classes), command)).contains(LISTING);
+        assertThat(started(Map.of("LOADS", classes), command)).contains(LISTING);
         try (Stream<Path> files = Files.list(folder.resolve("cache/rollcall"))) {
             Path archive = files.filter(file -> file.getFileName().toString().matches(prefix + ".*[.]jsa"))
                     .findFirst()
@@ -310,17 +306,17 @@ class StartScriptTest {
         String main = Main.class.getName().replace('.', '/');
         String answer =
                 Class.forName("io.rollcall.server.api.Documents").getName().replace('.', '/');
-        buildArchive("commands-17-", main, "help");
-        started("17.0.15", Map.of("LOADS", "of/a/Failure"), "ls");
-        Path archive = buildArchive("commands-17-", answer, "ls");
+        buildArchive("commands-25-", main, "help");
+        started(Map.of("LOADS", "of/a/Failure"), "ls");
+        Path archive = buildArchive("commands-25-", answer, "ls");
 
         assertThat(Files.readAllLines(archive)).containsExactly(main, answer);
         for (String command : List.of("help", "ls")) {
-            assertThat(started("17.0.15", Map.of(), command))
+            assertThat(started(Map.of(), command))
                     .contains("-XX:TieredStopAtLevel=1", "-XX:SharedArchiveFile=" + archive)
                     .doesNotContain(LISTING);
         }
-        assertThat(started("17.0.15", Map.of(), "serve"))
+        assertThat(started(Map.of(), "serve"))
                 .noneMatch(flag -> flag.contains("TieredStopAtLevel") || flag.contains("commands-"));
     }
 
@@ -331,7 +327,7 @@ class StartScriptTest {
         "JDK_JAVA_OPTIONS,-agentlib:jdwp"
     })
     void a_node_with_an_agent_builds_no_archive(String variable, String option) throws Exception {
-        assertThat(started("17.0.15", Map.of(variable, option)))
+        assertThat(started(Map.of(variable, option)))
                 .doesNotContain(LISTING)
                 .noneMatch(flag -> flag.contains("Archive"));
     }
@@ -341,7 +337,7 @@ class StartScriptTest {
     void the_script_passes_no_archive_beside_options_that_may_conflict(String option) throws Exception {
         Files.createFile(folder.resolve("rollcall.jsa"));
 
-        assertThat(started("25.0.1", Map.of("ROLLCALL_JAVA_OPTS", option))).noneMatch(flag -> flag.contains("Archive"));
+        assertThat(started(Map.of("ROLLCALL_JAVA_OPTS", option))).noneMatch(flag -> flag.contains("Archive"));
     }
 
     /** The JVM would block on a full pipe. A program that ends at once stands for the end of the first minute. */
@@ -361,7 +357,7 @@ class StartScriptTest {
 
         script = Files.writeString(folder.resolve("caller"), "bash " + script + " 2>&1 | cat; touch " + ended);
 
-        started("17.0.15", Map.of("PATH", tools + ":" + System.getenv("PATH")));
+        started(Map.of("PATH", tools + ":" + System.getenv("PATH")));
 
         assertThat(ended).exists();
     }
@@ -370,14 +366,14 @@ class StartScriptTest {
     void init_receives_the_path_of_the_script_or_its_name_if_the_shell_finds_it() throws Exception {
         assertThat(script.toFile().setExecutable(true)).isTrue();
 
-        assertThat(started("17.0.15", Map.of(), "init")).contains("-Drollcall.launcher=" + script);
-        assertThat(started("17.0.15", Map.of("PATH", folder + ":" + System.getenv("PATH")), "init"))
+        assertThat(started(Map.of(), "init")).contains("-Drollcall.launcher=" + script);
+        assertThat(started(Map.of("PATH", folder + ":" + System.getenv("PATH")), "init"))
                 .contains("-Drollcall.launcher=rollcall");
     }
 
     @Test
     void other_users_cannot_read_what_the_node_writes() throws Exception {
-        assertThat(started("17.0.15", Map.of())).contains("umask 0027");
+        assertThat(started(Map.of())).contains("umask 0027");
     }
 
     @Test
@@ -389,8 +385,7 @@ class StartScriptTest {
         Path file = Files.createFile(conf.resolve("rollcall.yaml"));
         script = Files.copy(SCRIPT, bin.resolve("rollcall"));
 
-        assertThat(started("17.0.15", Map.of())).contains("env ROLLCALL_CONFIG=" + file.toRealPath());
-        assertThat(started("17.0.15", Map.of("ROLLCALL_CONFIG", "other.yaml")))
-                .contains("env ROLLCALL_CONFIG=other.yaml");
+        assertThat(started(Map.of())).contains("env ROLLCALL_CONFIG=" + file.toRealPath());
+        assertThat(started(Map.of("ROLLCALL_CONFIG", "other.yaml"))).contains("env ROLLCALL_CONFIG=other.yaml");
     }
 }

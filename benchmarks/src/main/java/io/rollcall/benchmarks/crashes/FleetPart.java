@@ -67,8 +67,7 @@ public final class FleetPart {
 
     private void renewLater(HttpConnection connection, LoadRequest renewal) {
         long dueNanos = System.nanoTime() + INTERVAL.toNanos();
-        var unused =
-                threads.schedule(() -> renew(connection, renewal, dueNanos), INTERVAL.toNanos(), TimeUnit.NANOSECONDS);
+        var _ = threads.schedule(() -> renew(connection, renewal, dueNanos), INTERVAL.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     private void renew(HttpConnection connection, LoadRequest renewal, long dueNanos) {

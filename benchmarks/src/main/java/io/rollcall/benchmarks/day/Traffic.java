@@ -159,14 +159,14 @@ final class Traffic implements AutoCloseable {
         if (left == 0 || System.nanoTime() - endNanos > 0) {
             caller.hangUp();
         } else {
-            var unused = caller.send(renewal)
+            var _ = caller.send(renewal)
                     .thenCompose(isRenewed -> caller.send(poll))
                     .thenRun(() -> warmUp(caller, renewal, left - 1, endNanos));
         }
     }
 
     private void repeat(Cluster.Poll read, Caller caller) {
-        var unused = caller.send(read.request()).thenRun(() -> after(read.pause(), () -> repeat(read, caller)));
+        var _ = caller.send(read.request()).thenRun(() -> after(read.pause(), () -> repeat(read, caller)));
     }
 
     /** Replaces the instances in their order, so one application after the other. */
@@ -181,7 +181,7 @@ final class Traffic implements AutoCloseable {
     /** The successor reads the full list and registers. Then the old instance cancels. */
     private void replace(int number, int rollouts) {
         Client successor = new Client(number, rollouts);
-        var unused = successor
+        var _ = successor
                 .caller
                 .send(full)
                 .thenCompose(isRead -> successor.register())
@@ -209,7 +209,7 @@ final class Traffic implements AutoCloseable {
 
     private void after(Duration time, Runnable task) {
         if (!loop.isShuttingDown()) {
-            var unused = loop.schedule(task, time.toNanos(), TimeUnit.NANOSECONDS);
+            var _ = loop.schedule(task, time.toNanos(), TimeUnit.NANOSECONDS);
         }
     }
 
@@ -254,6 +254,6 @@ final class Traffic implements AutoCloseable {
     @Override
     public void close() throws IOException {
         instances.close();
-        var unused = threads.shutdownGracefully(0, 0, TimeUnit.SECONDS).syncUninterruptibly();
+        var _ = threads.shutdownGracefully(0, 0, TimeUnit.SECONDS).syncUninterruptibly();
     }
 }

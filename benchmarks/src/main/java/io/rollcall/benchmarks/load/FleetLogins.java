@@ -46,13 +46,6 @@ public final class FleetLogins {
     private static final String KEY_ID = "k".repeat(43);
     private static final String ROLE = "register=ORDERS-SERVICE-*";
 
-    /** The claims of a pod's service account in Kubernetes. */
-    private static final String CLAIMS =
-            """
-            {"aud":["rollcall"],"exp":%2$d,"iat":%1$d,"iss":"%3$s","jti":"%4$s","kubernetes.io":{"namespace":"shop",\
-            "node":{"name":"worker-17","uid":"%4$s"},"pod":{"name":"%5$s-7d9c6b5f4-x2x7q","uid":"%4$s"},\
-            "serviceaccount":{"name":"%5$s","uid":"%4$s"}},"nbf":%1$d,"sub":"system:serviceaccount:shop:%5$s"}""";
-
     private final String secret = GeneratedSecret.generate(new SplittableRandom(1));
     private final Path folder;
     private final TestAuthority authority;
@@ -159,12 +152,16 @@ public final class FleetLogins {
     public String token(Instance instance) {
         long now = Instant.now().getEpochSecond();
         String header = "{\"alg\":\"RS256\",\"kid\":\"" + KEY_ID + "\"}";
-        String claims = CLAIMS.formatted(
-                now,
-                now + Duration.ofDays(1).toSeconds(),
-                ISSUER,
-                UUID.randomUUID(),
-                instance.app().toLowerCase(Locale.ROOT));
+        // The claims of a pod's service account in Kubernetes.
+        String claims = """
+            {"aud":["rollcall"],"exp":%2$d,"iat":%1$d,"iss":"%3$s","jti":"%4$s","kubernetes.io":{"namespace":"shop",\
+            "node":{"name":"worker-17","uid":"%4$s"},"pod":{"name":"%5$s-7d9c6b5f4-x2x7q","uid":"%4$s"},\
+            "serviceaccount":{"name":"%5$s","uid":"%4$s"}},"nbf":%1$d,"sub":"system:serviceaccount:shop:%5$s"}""".formatted(
+                        now,
+                        now + Duration.ofDays(1).toSeconds(),
+                        ISSUER,
+                        UUID.randomUUID(),
+                        instance.app().toLowerCase(Locale.ROOT));
         String content =
                 encode(header.getBytes(StandardCharsets.UTF_8)) + "." + encode(claims.getBytes(StandardCharsets.UTF_8));
         try {

@@ -6,6 +6,7 @@ import java.nio.channels.Selector;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -192,7 +193,7 @@ public final class Load implements AutoCloseable {
                 done.add(connection);
             }
         }
-        return done;
+        return Collections.unmodifiableList(done);
     }
 
     private static final class Tally {

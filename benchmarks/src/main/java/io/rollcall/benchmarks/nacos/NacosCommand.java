@@ -186,7 +186,7 @@ public record NacosCommand(NacosSettings settings) {
     private record Writer(
             NacosConnection connection, int port, long until, LongAdder count, CompletableFuture<Void> finished) {
         void next(int number) {
-            var unused = connection
+            var _ = connection
                     .register("written-" + number % SERVICES_A_WRITER, port, System.nanoTime())
                     .whenComplete((done, failure) -> {
                         count.increment();

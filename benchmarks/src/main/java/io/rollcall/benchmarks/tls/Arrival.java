@@ -12,6 +12,7 @@ import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestIdentity;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** A fleet arrives at a newly started node that has one CPU. */
@@ -45,19 +46,17 @@ record Arrival(SecuredSetup setup) {
     }
 
     private void measure(Table table, String key, String protocol, String login, String provider) throws IOException {
-        boolean isGrpc =
-                switch (protocol) {
-                    case "https" -> false;
-                    case "grpc" -> true;
-                    default -> throw new IllegalArgumentException("--protocols takes https and grpc");
-                };
-        String[] access =
-                switch (login) {
-                    case "password" -> setup.logins.passwordNode();
-                    case "token" -> setup.logins.tokenNode();
-                    case "certificate" -> setup.logins.certificateNode();
-                    default -> throw new IllegalArgumentException("--logins takes password, token and certificate");
-                };
+        boolean isGrpc = switch (protocol) {
+            case "https" -> false;
+            case "grpc" -> true;
+            default -> throw new IllegalArgumentException("--protocols takes https and grpc");
+        };
+        String[] access = switch (login) {
+            case "password" -> setup.logins.passwordNode();
+            case "token" -> setup.logins.tokenNode();
+            case "certificate" -> setup.logins.certificateNode();
+            default -> throw new IllegalArgumentException("--logins takes password, token and certificate");
+        };
         int nacosPort = Ports.freePair(GRPC_OFFSET);
         List<String> more = new ArrayList<>(List.of("--tls.provider=" + provider, "--remember=true"));
         if (isGrpc) {
@@ -113,7 +112,7 @@ record Arrival(SecuredSetup setup) {
             contexts.add(ClientContexts.build(
                     builder.keyManager(own.certificate().toFile(), own.key().toFile())));
         }
-        return contexts;
+        return Collections.unmodifiableList(contexts);
     }
 
     /** A Nacos client exchanges its password for a token over HTTP. Here, all clients share one. */

@@ -26,13 +26,6 @@ import java.util.concurrent.TimeUnit;
 record NewConnections(SecuredSetup setup) {
     private static final int ROUND = 500;
 
-    private static final String CONSUL =
-            """
-        {"server": true, "bootstrap": true, "bind_addr": "127.0.0.1", "client_addr": "127.0.0.1",
-         "disable_update_check": true, "log_level": "err", "key_file": "%s", "cert_file": "%s",
-         "ports": {"https": %s, "server": %s, "serf_lan": %s, "http": -1, "dns": -1, "serf_wan": -1, "grpc": -1}}
-        """;
-
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Contender(Server server, byte[] request) {}
 
@@ -130,9 +123,12 @@ record NewConnections(SecuredSetup setup) {
     private Contender consul(TestIdentity own) throws IOException {
         List<Integer> ports = Ports.free(3);
         Path folder = Files.createTempDirectory(setup.folder, "consul");
-        Path file = Files.writeString(
-                folder.resolve("consul.json"),
-                CONSUL.formatted(own.key(), own.certificate(), ports.get(0), ports.get(1), ports.get(2)));
+        Path file = Files.writeString(folder.resolve("consul.json"), """
+        {"server": true, "bootstrap": true, "bind_addr": "127.0.0.1", "client_addr": "127.0.0.1",
+         "disable_update_check": true, "log_level": "err", "key_file": "%s", "cert_file": "%s",
+         "ports": {"https": %s, "server": %s, "serf_lan": %s, "http": -1, "dns": -1, "serf_wan": -1, "grpc": -1}}
+        """.formatted(
+                        own.key(), own.certificate(), ports.get(0), ports.get(1), ports.get(2)));
         ProcessBuilder program =
                 new ProcessBuilder(setup.settings.consul(), "agent", "-config-file=" + file, "-data-dir=" + folder);
         return new Contender(

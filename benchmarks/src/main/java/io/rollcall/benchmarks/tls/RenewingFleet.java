@@ -44,7 +44,7 @@ final class RenewingFleet implements AutoCloseable {
     }
 
     private void renewAfter(FleetClient client, long millis, long pauseMillis) {
-        var unused = loop.schedule(() -> renew(client, pauseMillis), millis, TimeUnit.MILLISECONDS);
+        var _ = loop.schedule(() -> renew(client, pauseMillis), millis, TimeUnit.MILLISECONDS);
     }
 
     private void renew(FleetClient client, long pauseMillis) {
@@ -52,7 +52,7 @@ final class RenewingFleet implements AutoCloseable {
             return;
         }
 
-        var unused = client.renew(port)
+        var _ = client.renew(port)
                 .orTimeout(REQUEST_MILLIS, TimeUnit.MILLISECONDS)
                 .whenCompleteAsync(
                         (done, failure) -> {
@@ -85,6 +85,6 @@ final class RenewingFleet implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
-        var unused = loop.submit(() -> clients.forEach(FleetClient::disconnect)).syncUninterruptibly();
+        var _ = loop.submit(() -> clients.forEach(FleetClient::disconnect)).syncUninterruptibly();
     }
 }

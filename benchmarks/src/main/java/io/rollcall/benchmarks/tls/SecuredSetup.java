@@ -59,7 +59,7 @@ final class SecuredSetup implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        var unused = threads.shutdownGracefully(0, 0, TimeUnit.SECONDS).syncUninterruptibly();
+        var _ = threads.shutdownGracefully(0, 0, TimeUnit.SECONDS).syncUninterruptibly();
         Disk.remove(folder);
     }
 }

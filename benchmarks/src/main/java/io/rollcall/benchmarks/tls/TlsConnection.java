@@ -60,7 +60,7 @@ abstract class TlsConnection<M> extends SimpleChannelInboundHandler<M> {
     }
 
     final void send(byte[]... parts) {
-        ChannelFuture unused = connected.addListener(done -> {
+        ChannelFuture _ = connected.addListener(done -> {
             if (done.isSuccess()) {
                 ChannelFuture unusedWrite = connected.channel().writeAndFlush(Unpooled.copiedBuffer(parts));
             } else {
@@ -78,7 +78,7 @@ abstract class TlsConnection<M> extends SimpleChannelInboundHandler<M> {
     }
 
     public final void close() {
-        ChannelFuture unused = connected.channel().close();
+        ChannelFuture _ = connected.channel().close();
     }
 
     @Override

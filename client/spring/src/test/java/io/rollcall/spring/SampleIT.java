@@ -41,7 +41,7 @@ class SampleIT {
     @AutoClose
     private static InstalledSample sample;
 
-    /** @param java the feature version of the JDK that runs the node and the applications */
+    /** @param java the feature version of the JDK that runs the applications */
     record Cell(String boot, String java, String node) {
         @Override
         public String toString() {
@@ -72,7 +72,7 @@ class SampleIT {
         sample = new InstalledSample(folder);
     }
 
-    /** Returns the home of a JDK, from a variable such as JAVA25_HOME, or from where Linux distributions install it. */
+    /** Returns the home of a JDK, from a variable such as JAVA17_HOME, or from where Linux distributions install it. */
     private static Optional<Path> jdk(String version) throws IOException {
         if (version.equals("" + Runtime.version().feature())) {
             return Optional.of(Path.of(System.getProperty("java.home")));

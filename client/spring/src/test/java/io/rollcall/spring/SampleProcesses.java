@@ -18,7 +18,11 @@ final class SampleProcesses implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
     private static final Pattern URL = Pattern.compile("https?://\\S+/eureka/");
 
+    private static final Path NODE_JDK = Path.of(System.getProperty("java.home"));
+
+    /** Runs the applications. */
     private final Path jdk;
+
     private final Path applications;
     private final TestProcess node;
     private final String url;
@@ -36,7 +40,7 @@ final class SampleProcesses implements AutoCloseable {
     /** Starts a node without access control. */
     static SampleProcesses plain(Path jdk, Path applications, Path rollcall) {
         int port = Ports.free();
-        TestProcess node = java(jdk, Path.of("."), List.of("-jar", "" + rollcall, "--port", "" + port));
+        TestProcess node = java(NODE_JDK, Path.of("."), List.of("-jar", "" + rollcall, "--port", "" + port));
         return new SampleProcesses(jdk, applications, node, "http://localhost:" + port + "/eureka/", null);
     }
 
@@ -44,7 +48,7 @@ final class SampleProcesses implements AutoCloseable {
     static SampleProcesses secured(Path jdk, Path applications, Path rollcall, Path folder) {
         List<String> init =
                 List.of("-jar", "" + rollcall, "init", "--folder", "" + folder, "a=127.0.0.1:" + Ports.free());
-        TestProcess setup = java(jdk, Path.of("."), init);
+        TestProcess setup = java(NODE_JDK, Path.of("."), init);
         setup.awaitEnd(PATIENCE);
         String url = URL.matcher(setup.output())
                 .results()
@@ -52,8 +56,8 @@ final class SampleProcesses implements AutoCloseable {
                 .filter(found -> found.contains("@"))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException(setup.output()));
-        TestProcess node =
-                java(jdk, folder.resolve("a"), List.of("-jar", "" + rollcall, "serve", "--config", "rollcall.yaml"));
+        TestProcess node = java(
+                NODE_JDK, folder.resolve("a"), List.of("-jar", "" + rollcall, "serve", "--config", "rollcall.yaml"));
         return new SampleProcesses(jdk, applications, node, url, folder.resolve("clients/trusted.pem"));
     }
 

@@ -19,7 +19,9 @@ public final class Failures {
     public static String reason(Throwable failed) {
         return DataDirectory.explain(failed).orElseGet(() -> {
             Throwable cause = rootCause(failed);
-            return cause == failed ? String.valueOf(failed.getMessage()) : failed.getMessage() + " (" + cause + ")";
+            return cause.equals(failed)
+                    ? String.valueOf(failed.getMessage())
+                    : failed.getMessage() + " (" + cause + ")";
         });
     }
 

@@ -97,7 +97,7 @@ public final class Engine {
                 .setProperties(properties)
                 .setParameters(parameters)
                 .setOption(StartupOption.RECOVER)
-                .setStateMachineRegistry(unused -> guard.machine());
+                .setStateMachineRegistry(_ -> guard.machine());
         bootstrap.ifPresent(how -> builder.setGroup(group(settings, how)));
         Engine engine = new Engine(settings, tls, builder.build(), guard.machine());
         try {

@@ -131,7 +131,7 @@ public final class Snapshotter {
         machine.getStateMachineStorage().cleanupOldSnapshots(KEEP_TWO);
         RaftLog raftLog =
                 machine.getServer().join().getDivision(machine.getGroupId()).getRaftLog();
-        CompletableFuture<?> unused = raftLog.purge(machine.snapshotIndex());
+        CompletableFuture<?> _ = raftLog.purge(machine.snapshotIndex());
     }
 
     private static void requireRoom(StoreStatus.Disk disk, long bytes) throws IOException {

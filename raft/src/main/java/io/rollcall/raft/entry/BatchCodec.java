@@ -108,22 +108,14 @@ public final class BatchCodec {
     }
 
     private static void writeCommand(ByteWriter to, Command command) {
-        if (command instanceof Command.Register register) {
-            EntryCodec.writeInstance(writeHead(to, 1, command), register.instance());
-        } else if (command instanceof Command.Update update) {
-            EntryCodec.writeInstance(writeHead(to, 2, command), update.instance());
-        } else if (command instanceof Command.Cancel) {
-            writeHead(to, 3, command);
-        } else if (command instanceof Command.SetOverride override) {
-            writeHead(to, 4, command).u8(EntryCodec.code(override.status()));
-        } else if (command instanceof Command.ClearOverride) {
-            writeHead(to, 5, command);
-        } else if (command instanceof Command.Adopt adopt) {
-            EntryCodec.writeInstance(writeHead(to, 6, command), adopt.instance());
-        } else if (command instanceof Command.Release) {
-            writeHead(to, 7, command);
-        } else {
-            throw new IllegalStateException("a command of a kind without a code: " + command.getClass());
+        switch (command) {
+            case Command.Register register -> EntryCodec.writeInstance(writeHead(to, 1, command), register.instance());
+            case Command.Update update -> EntryCodec.writeInstance(writeHead(to, 2, command), update.instance());
+            case Command.Cancel _ -> writeHead(to, 3, command);
+            case Command.SetOverride override -> writeHead(to, 4, command).u8(EntryCodec.code(override.status()));
+            case Command.ClearOverride _ -> writeHead(to, 5, command);
+            case Command.Adopt adopt -> EntryCodec.writeInstance(writeHead(to, 6, command), adopt.instance());
+            case Command.Release _ -> writeHead(to, 7, command);
         }
     }
 
@@ -137,17 +129,16 @@ public final class BatchCodec {
         int kind = from.u8();
         InstanceKey key = EntryCodec.readKey(from);
         Expected expected = readExpected(from);
-        Command command =
-                switch (kind) {
-                    case 1 -> new Command.Register(key, EntryCodec.readInstance(from), expected);
-                    case 2 -> new Command.Update(key, EntryCodec.readInstance(from), expected);
-                    case 3 -> new Command.Cancel(key, expected);
-                    case 4 -> new Command.SetOverride(key, EntryCodec.status(from.u8()), expected);
-                    case 5 -> new Command.ClearOverride(key, expected);
-                    case 6 -> new Command.Adopt(key, EntryCodec.readInstance(from));
-                    case 7 -> new Command.Release(key, expected);
-                    default -> throw new MalformedBytesException("no command has the code " + kind);
-                };
+        Command command = switch (kind) {
+            case 1 -> new Command.Register(key, EntryCodec.readInstance(from), expected);
+            case 2 -> new Command.Update(key, EntryCodec.readInstance(from), expected);
+            case 3 -> new Command.Cancel(key, expected);
+            case 4 -> new Command.SetOverride(key, EntryCodec.status(from.u8()), expected);
+            case 5 -> new Command.ClearOverride(key, expected);
+            case 6 -> new Command.Adopt(key, EntryCodec.readInstance(from));
+            case 7 -> new Command.Release(key, expected);
+            default -> throw new MalformedBytesException("no command has the code " + kind);
+        };
         from.requireEnd();
         return command;
     }

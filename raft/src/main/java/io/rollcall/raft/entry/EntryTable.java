@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,7 +92,7 @@ public final class EntryTable {
             List<Applied> applied = List.copyOf(changes);
             listeners.forEach(listener -> call(() -> listener.applied(applied)));
         }
-        return results;
+        return Collections.unmodifiableList(results);
     }
 
     private ProposeResult apply(Command command, long at, List<Applied> changes) {

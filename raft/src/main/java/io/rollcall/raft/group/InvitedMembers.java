@@ -80,7 +80,7 @@ public final class InvitedMembers {
     private void addFirst(Engine running, List<Member> asked) {
         for (Member member : asked) {
             if (isWaiting(running, member)) {
-                CompletableFuture<?> unused =
+                CompletableFuture<?> _ =
                         changes.add(member).whenComplete((result, failed) -> loop.execute(() -> added(member, result)));
                 return;
             }

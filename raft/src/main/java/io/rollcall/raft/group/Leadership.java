@@ -61,8 +61,7 @@ record Leadership(Engine running, RaftPeerId leader, long term) {
                     }
                 }))
                 .toArray(CompletableFuture<?>[]::new);
-        CompletableFuture<?> unused =
-                CompletableFuture.allOf(answers).whenComplete((all, failed) -> result.complete(false));
+        CompletableFuture<?> _ = CompletableFuture.allOf(answers).whenComplete((all, failed) -> result.complete(false));
         return result;
     }
 

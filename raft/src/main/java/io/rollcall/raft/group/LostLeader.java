@@ -46,7 +46,7 @@ record LostLeader(Loop loop, Supplier<Optional<Engine>> engine) {
         }
         EngineClient client = lost.running().client();
         // A pre-vote would not do: the others refuse it for an election timeout after the last heartbeat.
-        CompletableFuture<?> unused = lost.majority(voter -> client.wouldReplace(voter, lost.leader()))
+        CompletableFuture<?> _ = lost.majority(voter -> client.wouldReplace(voter, lost.leader()))
                 .thenAccept(agrees -> loop.execute(() -> {
                     if (agrees) {
                         loop.after(lost.waitForTurn(), () -> lost.challenge("has ended"));

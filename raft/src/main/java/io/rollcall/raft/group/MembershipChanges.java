@@ -146,19 +146,15 @@ public final class MembershipChanges {
 
     /** The engine's own messages name its classes, and not what an operator can do. */
     static MembershipResult refused(Exception failure) {
-        String why;
-        if (failure instanceof NotLeaderException
-                || failure instanceof LeaderNotReadyException
-                || failure instanceof LeaderSteppingDownException) {
-            why = "the leader changed meanwhile; repeat the command unless 'rollcall raft status' shows the change";
-        } else if (failure instanceof ReconfigurationTimeoutException) {
-            why =
-                    "the new member did not catch up in time; check that it runs, and that the leader reaches its address";
-        } else if (failure instanceof ReconfigurationInProgressException) {
-            why = "another change of the members is in progress; repeat the command when it has ended";
-        } else {
-            why = String.valueOf(failure.getMessage());
-        }
+        String why = switch (failure) {
+            case NotLeaderException _, LeaderNotReadyException _, LeaderSteppingDownException _ ->
+                "the leader changed meanwhile; repeat the command unless 'rollcall raft status' shows the change";
+            case ReconfigurationTimeoutException _ ->
+                "the new member did not catch up in time; check that it runs, and that the leader reaches its address";
+            case ReconfigurationInProgressException _ ->
+                "another change of the members is in progress; repeat the command when it has ended";
+            default -> String.valueOf(failure.getMessage());
+        };
         return new MembershipResult.Refused(why);
     }
 }

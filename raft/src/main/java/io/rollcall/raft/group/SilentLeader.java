@@ -73,7 +73,7 @@ final class SilentLeader {
     private void preVote(Leadership silent) {
         long askedAt = loop.nanos();
         EngineClient client = silent.running().client();
-        CompletableFuture<?> unused = silent.majority(voter -> client.wouldVote(voter, silent.term()))
+        CompletableFuture<?> _ = silent.majority(voter -> client.wouldVote(voter, silent.term()))
                 .thenAccept(agrees -> loop.execute(() -> {
                     boolean isFresh = loop.nanos() - askedAt < patience.toNanos();
                     if (agrees && isFresh && silence(silent).compareTo(patience) >= 0) {

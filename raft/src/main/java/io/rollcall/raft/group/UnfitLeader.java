@@ -93,7 +93,7 @@ final class UnfitLeader {
                 .thenApply(fitness -> fitness.isBetterThan(
                         running.fitness(), running.group().members().size()));
         loop.after(ANSWER_LIMIT, () -> answer.complete(false));
-        CompletableFuture<?> unused = answer.whenComplete((isBetter, failed) -> loop.execute(() -> {
+        CompletableFuture<?> _ = answer.whenComplete((isBetter, failed) -> loop.execute(() -> {
             Optional<String> why = whyUnfit(running);
             if (failed == null && isBetter && why.isPresent()) {
                 handOver(running, member, why.get());
@@ -105,7 +105,7 @@ final class UnfitLeader {
 
     private void handOver(Engine running, String member, String why) {
         log.info("{}, so it hands the leadership over to {}", why, member);
-        CompletableFuture<?> unused = changes.transfer(member).whenComplete((result, failed) -> {
+        CompletableFuture<?> _ = changes.transfer(member).whenComplete((result, failed) -> {
             // A transfer can succeed and still be reported as refused, if the new leader cannot call this member.
             if (result instanceof MembershipResult.Refused refused
                     && running.group().leads()) {

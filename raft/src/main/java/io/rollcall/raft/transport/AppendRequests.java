@@ -65,7 +65,7 @@ final class AppendRequests {
                 bytes.length,
                 Timestamp.currentTime());
         unansweredBytes.addAndGet(sent.bytes);
-        CompletableFuture<?> unused = link.request(MemberCall.APPEND.kind(), bytes)
+        CompletableFuture<?> _ = link.request(MemberCall.APPEND.kind(), bytes)
                 .whenComplete((answer, failure) -> receive(sent, answer, failure));
     }
 

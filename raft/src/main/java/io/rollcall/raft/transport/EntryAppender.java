@@ -157,7 +157,7 @@ final class EntryAppender extends LogAppenderBase {
     private void step() throws IOException {
         if (!link.isOpen()) {
             snapshots.abort();
-            CompletableFuture<?> unused = link.open().thenRun(work::release);
+            CompletableFuture<?> _ = link.open().thenRun(work::release);
         } else if (disk.hangs()) {
             isFlowing = false;
         } else {

@@ -166,7 +166,7 @@ final class MemberRequests implements LinkPort.Requests {
         RaftServer.Division division = MemberRpc.division(server, request.getRpcRequest());
         Optional<CommitNotices> commits = rpc.appender(RaftPeerId.valueOf(from)).map(EntryAppender::commits);
         commits.ifPresent(CommitNotices::writeBegins);
-        CompletableFuture<?> unused = ((RaftClientAsynchronousProtocol) division)
+        CompletableFuture<?> _ = ((RaftClientAsynchronousProtocol) division)
                 .submitClientRequestAsync(ClientProtoUtils.toRaftClientRequest(request))
                 .whenComplete((reply, failure) -> {
                     commits.ifPresent(CommitNotices::writeEnds);
@@ -185,7 +185,7 @@ final class MemberRequests implements LinkPort.Requests {
     /** Handles a heartbeat that needs no answer. */
     void notice(byte[] body) {
         try {
-            CompletableFuture<?> unused = durable.append(AppendEntriesRequestProto.parseFrom(body));
+            CompletableFuture<?> _ = durable.append(AppendEntriesRequestProto.parseFrom(body));
         } catch (IOException | RuntimeException failed) {
             log.debug("a heartbeat was of no use; the next one follows", failed);
         }
@@ -196,7 +196,7 @@ final class MemberRequests implements LinkPort.Requests {
     }
 
     private static <T> void send(Answer answer, CompletableFuture<T> reply, Function<T, MessageLite> encode) {
-        CompletableFuture<?> unused = reply.whenComplete((value, failure) -> {
+        CompletableFuture<?> _ = reply.whenComplete((value, failure) -> {
             if (failure == null) {
                 send(answer, encode.apply(value));
             } else {

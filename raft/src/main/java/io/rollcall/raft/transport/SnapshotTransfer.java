@@ -75,7 +75,7 @@ final class SnapshotTransfer implements Closeable {
             CompletableFuture<InstallSnapshotReplyProto> answer = MemberAnswers.call(
                     link, MemberCall.INSTALL_SNAPSHOT, nextPart(), InstallSnapshotReplyProto::parseFrom);
             unanswered.add(answer);
-            CompletableFuture<?> unused = answer.whenComplete((reply, failure) -> appender.wake());
+            CompletableFuture<?> _ = answer.whenComplete((reply, failure) -> appender.wake());
             appender.getFollower().updateLastRpcSendTime(false);
         }
         return isAllSent && unanswered.isEmpty();

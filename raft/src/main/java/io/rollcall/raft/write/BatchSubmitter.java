@@ -153,7 +153,7 @@ final class BatchSubmitter {
             fate = Fate.UNKNOWN;
             why = "the leader, " + leader + ", has not answered";
             pendingAt = leader;
-            CompletableFuture<?> unused = running.client()
+            CompletableFuture<?> _ = running.client()
                     .write(leader, call, batch)
                     .whenComplete((reply, failure) -> loop.execute(() -> receive(running, leader, reply, failure)));
         }
@@ -199,7 +199,7 @@ final class BatchSubmitter {
             pendingAt = running.client().isSelf(leader) ? null : leader;
             nextAttempt = loop.nanos() + COMMIT_WAIT.toNanos();
             // The proposer must see its committed write on this member, even if another one leads.
-            CompletableFuture<?> unused = supervisor
+            CompletableFuture<?> _ = supervisor
                     .applied
                     .reached(reply.getLogIndex())
                     .thenRun(() -> loop.execute(() -> finish(new WriteResult.Committed(results, true))));
@@ -212,7 +212,7 @@ final class BatchSubmitter {
                 return;
             }
             EngineClient client = running.client();
-            CompletableFuture<?> unused = commitRequests == 0
+            CompletableFuture<?> _ = commitRequests == 0
                     ? client.requestCommitIndex(leader)
                     : client.write(leader, client.nextCall(), BatchCodec.barrier());
             commitRequests++;

@@ -5,6 +5,7 @@ import io.rollcall.raft.history.Operation.Outcome;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -117,7 +118,7 @@ public final class Linearizability {
                 next.add(operation.outcome() == Outcome.UNKNOWN ? 0 : next.size(), then);
             }
         }
-        return next;
+        return Collections.unmodifiableList(next);
     }
 
     /**

@@ -77,7 +77,7 @@ final class Processes implements AutoCloseable {
         Running(ProcessBuilder program) {
             process = TestProcess.start(program, this::answered);
             // Pending requests stay unanswered, as with a real crash.
-            CompletableFuture<?> unused =
+            CompletableFuture<?> _ =
                     process.ended().thenRun(() -> waiting.values().forEach(asked -> asked.complete(null)));
         }
 

@@ -89,7 +89,7 @@ final class StoreProcess {
         BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = in.readLine(); line != null; line = in.readLine()) {
             String[] words = line.split(" ", -1);
-            CompletableFuture<?> unused = answer(words).thenAccept(said -> say(words[0], said));
+            CompletableFuture<?> _ = answer(words).thenAccept(said -> say(words[0], said));
         }
     }
 

@@ -86,7 +86,7 @@ class DurableAnswersTest {
     @Test
     void an_entry_that_is_only_in_the_cache_is_never_confirmed() throws IOException {
         follower.hangDisk();
-        CompletableFuture<?> unused = follower.append(follower.entries(1, 0, 0));
+        CompletableFuture<?> _ = follower.append(follower.entries(1, 0, 0));
 
         assertThatThrownBy(() -> append(1, 0, 0).join()).hasRootCauseMessage("entry 0 is not on the disk");
     }

@@ -103,7 +103,7 @@ public final class Evictor {
                 each.decide(book.undrained(namespace), missing.getOrDefault(namespace, 0), now, wallMillis)));
         namespaces.values().removeIf(NamespaceEvictor::isIdle);
         report();
-        return evicted;
+        return Collections.unmodifiableList(evicted);
     }
 
     private void forgetNoLongerDue(long now) {
@@ -134,9 +134,9 @@ public final class Evictor {
 
     /** Gives the reason of the namespace that has been protected longest. */
     private static Protection joined(SortedMap<Namespace, Protection> active) {
-        Map.Entry<Namespace, Protection> first =
-                Collections.min(active.entrySet(), Comparator.comparingLong(each -> each.getValue()
-                        .sinceMillis()));
+        Map.Entry<Namespace, Protection> first = Collections.min(
+                active.entrySet(),
+                Comparator.comparingLong(each -> each.getValue().sinceMillis()));
         String where = first.getKey().isPublic() ? "" : "in the namespace " + first.getKey() + ", ";
         HeldKeys held =
                 HeldKeys.joined(active.values().stream().map(Protection::held).toList());

@@ -55,14 +55,14 @@ public record EntryRestorer(Registry registry, Caller caller) {
         int restored = 0;
         for (Map.Entry<InstanceKey, CompletableFuture<Outcome>> one : results.entrySet()) {
             Outcome result = one.getValue().join();
-            if (result instanceof Outcome.Committed) {
-                restored++;
-            } else if (result instanceof Outcome.Refused no && no.reason() == Outcome.Reason.WRONG_MODE) {
-                left.add(left(one.getKey(), "an ephemeral instance has this id: deregister it first"));
-            } else if (result instanceof Outcome.Refused no && no.reason() != Outcome.Reason.PRECONDITION_FAILED) {
-                failure = Optional.of(no);
-            } else {
-                left.add(left(one.getKey(), "it changed during the restore"));
+            switch (result) {
+                case Outcome.Committed _ -> restored++;
+                case Outcome.Refused no
+                when no.reason() == Outcome.Reason.WRONG_MODE ->
+                    left.add(left(one.getKey(), "an ephemeral instance has this id: deregister it first"));
+                case Outcome.Refused no
+                when no.reason() != Outcome.Reason.PRECONDITION_FAILED -> failure = Optional.of(no);
+                default -> left.add(left(one.getKey(), "it changed during the restore"));
             }
         }
         return new Report(new RestoreDocument(restored, List.copyOf(left)), failure);

@@ -59,7 +59,7 @@ final class StoreCatchUp {
 
     /** Repeats a barrier until it succeeds, even after the wait is over. */
     private void readBarrier() {
-        CompletableFuture<?> unused = store.barrier().thenAccept(result -> {
+        CompletableFuture<?> _ = store.barrier().thenAccept(result -> {
             if (result instanceof ProposeResult.Committed) {
                 if (over) {
                     log.info("the persistent entries are up to date now");

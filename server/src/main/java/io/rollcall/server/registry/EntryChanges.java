@@ -59,43 +59,42 @@ record EntryChanges(Replica replica, EntryProposals proposals, InstanceHistory h
 
     private InstanceState changed(Change change, InstanceState state, Caller caller) {
         StatusState status = state.status();
-        if (change instanceof Change.Register register) {
-            return registered(register, state, caller);
-        } else if (change instanceof Change.Amend amend) {
-            // The amendment was made from a registration without the headers of its check.
-            Map<String, String> headers = check(state);
-            headers.keySet().removeIf(name -> !CheckMetadata.isHeader(name));
-            return state.with(RegistrarMarks.keptFrom(
-                            state.registered(), amend.instance().withMoreMetadata(headers)))
-                    .with(status.registered(amend.instance().status(), InstanceStatus.UNKNOWN, true));
-        } else if (change instanceof Change.Edit edit) {
-            return state.with(patched(edit, state.registered(), caller));
-        } else if (change instanceof Change.SetOverride set) {
-            return state.withNewOverride(status.overridden(set.status()));
-        } else if (change instanceof Change.ClearOverride) {
-            return state.with(status.cleared());
-        } else if (change instanceof Change.SetStatus set) {
-            // DOWN must outlast a failed check, and UP must replace it.
-            InstanceStatus health =
-                    set.status() == InstanceStatus.UP ? replica.entryKeys().noted(set.key()) : null;
-            InstanceStatus shown = StatusRules.shown(EncodedInstance.of(state.stated()), status.override(), health);
-            return status.overriddenAsAtEureka(set.status(), shown)
-                    // Store OUT_OF_SERVICE as an override, so that the drain survives the next registration, which may
-                    // report UP.
-                    .or(() -> Optional.of(shown)
-                            .filter(InstanceStatus.OUT_OF_SERVICE::equals)
-                            .map(status::overridden))
-                    .map(state::withNewOverride)
-                    .orElse(state);
-        } else if (change instanceof Change.ClearStatus clear) {
-            return state.with(status.clearedAsAtEureka(clear.status(), false));
-        } else if (change instanceof Change.SetValues set) {
-            return withRegistrarOfCheck(state, edited(set.edit(), state, ""), caller);
-        } else if (change instanceof Change.PutMetadata put) {
-            CheckSpec.requireNone(put.pairs());
-            return edited(put.weight(), state.with(withMetadata(put.pairs(), state.registered())), "");
-        }
-        throw new IllegalArgumentException("not a change of a persistent entry: " + change);
+        return switch (change) {
+            case Change.Register register -> registered(register, state, caller);
+            case Change.Amend amend -> {
+                // The amendment was made from a registration without the headers of its check.
+                Map<String, String> headers = check(state);
+                headers.keySet().removeIf(name -> !CheckMetadata.isHeader(name));
+                yield state.with(RegistrarMarks.keptFrom(
+                                state.registered(), amend.instance().withMoreMetadata(headers)))
+                        .with(status.registered(amend.instance().status(), InstanceStatus.UNKNOWN, true));
+            }
+            case Change.Edit edit -> state.with(patched(edit, state.registered(), caller));
+            case Change.SetOverride set -> state.withNewOverride(status.overridden(set.status()));
+            case Change.ClearOverride _ -> state.with(status.cleared());
+            case Change.SetStatus set -> {
+                // DOWN must outlast a failed check, and UP must replace it.
+                InstanceStatus health =
+                        set.status() == InstanceStatus.UP ? replica.entryKeys().noted(set.key()) : null;
+                InstanceStatus shown = StatusRules.shown(EncodedInstance.of(state.stated()), status.override(), health);
+                yield status.overriddenAsAtEureka(set.status(), shown)
+                        // Store OUT_OF_SERVICE as an override, so that the drain survives the next registration, which
+                        // may
+                        // report UP.
+                        .or(() -> Optional.of(shown)
+                                .filter(InstanceStatus.OUT_OF_SERVICE::equals)
+                                .map(status::overridden))
+                        .map(state::withNewOverride)
+                        .orElse(state);
+            }
+            case Change.ClearStatus clear -> state.with(status.clearedAsAtEureka(clear.status(), false));
+            case Change.SetValues set -> withRegistrarOfCheck(state, edited(set.edit(), state, ""), caller);
+            case Change.PutMetadata put -> {
+                CheckSpec.requireNone(put.pairs());
+                yield edited(put.weight(), state.with(withMetadata(put.pairs(), state.registered())), "");
+            }
+            default -> throw new IllegalArgumentException("not a change of a persistent entry: " + change);
+        };
     }
 
     /** A caller who changes the address or the check becomes the registrar, so {@code health.allow} applies to that caller. */

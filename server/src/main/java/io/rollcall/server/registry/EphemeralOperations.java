@@ -60,37 +60,36 @@ record EphemeralOperations(Replica replica, LateWriteGuard lateWrites, Supplier<
 
     /** Prepares the operation. A registration is encoded here, before the replica's lock is taken. */
     private Supplier<RequestOutcome> operation(Change change, RequestOrigin origin) {
-        if (change instanceof Change.Register register) {
-            RegisteredInstance incoming = register.incoming();
-            Supplier<RequestOutcome> registration = registration(incoming, origin, register.kind());
-            return ValueRules.importedWeight(incoming)
-                    .filter(weight -> origin == RequestOrigin.CLIENT)
-                    .map(weight -> withWeight(registration, incoming, weight))
-                    .orElse(registration);
-        } else if (change instanceof Change.Cancel cancel) {
-            return () -> replica.cancel(cancel.key(), origin);
-        } else if (change instanceof Change.Disconnect closed) {
-            return () -> replica.disconnect(closed.key(), closed.dirty());
-        } else if (change instanceof Change.SetOverride set) {
-            return () -> replica.setOverride(set.key(), set.status(), origin);
-        } else if (change instanceof Change.ClearOverride clear) {
-            return () -> replica.clearOverride(clear.key(), origin);
-        } else if (change instanceof Change.SetStatus set) {
-            return () -> replica.setStatus(set.key(), set.status(), set.dirty(), origin);
-        } else if (change instanceof Change.ClearStatus clear) {
-            return () -> replica.clearStatus(clear.key(), clear.status(), clear.dirty(), origin);
-        } else if (change instanceof Change.SetValues set) {
-            requireNoHeader(set.edit().set());
-            return () -> set.edit().lingers()
-                    ? edit(set.key(), Map.of(), set.edit(), origin)
-                    : replica.editValues(set.key(), set.edit());
-        } else if (change instanceof Change.PutMetadata put) {
-            requireNoHeader(put.pairs());
-            return () -> put.weight().equals(ValueEdit.NONE)
-                    ? replica.putMetadata(put.key(), put.pairs(), origin)
-                    : edit(put.key(), put.pairs(), put.weight(), origin);
-        }
-        throw new IllegalArgumentException("not a change of an ephemeral instance: " + change);
+        return switch (change) {
+            case Change.Register register -> {
+                RegisteredInstance incoming = register.incoming();
+                Supplier<RequestOutcome> registration = registration(incoming, origin, register.kind());
+                yield ValueRules.importedWeight(incoming)
+                        .filter(weight -> origin == RequestOrigin.CLIENT)
+                        .map(weight -> withWeight(registration, incoming, weight))
+                        .orElse(registration);
+            }
+            case Change.Cancel cancel -> () -> replica.cancel(cancel.key(), origin);
+            case Change.Disconnect closed -> () -> replica.disconnect(closed.key(), closed.dirty());
+            case Change.SetOverride set -> () -> replica.setOverride(set.key(), set.status(), origin);
+            case Change.ClearOverride clear -> () -> replica.clearOverride(clear.key(), origin);
+            case Change.SetStatus set -> () -> replica.setStatus(set.key(), set.status(), set.dirty(), origin);
+            case Change.ClearStatus clear ->
+                () -> replica.clearStatus(clear.key(), clear.status(), clear.dirty(), origin);
+            case Change.SetValues set -> {
+                requireNoHeader(set.edit().set());
+                yield () -> set.edit().lingers()
+                        ? edit(set.key(), Map.of(), set.edit(), origin)
+                        : replica.editValues(set.key(), set.edit());
+            }
+            case Change.PutMetadata put -> {
+                requireNoHeader(put.pairs());
+                yield () -> put.weight().equals(ValueEdit.NONE)
+                        ? replica.putMetadata(put.key(), put.pairs(), origin)
+                        : edit(put.key(), put.pairs(), put.weight(), origin);
+            }
+            default -> throw new IllegalArgumentException("not a change of an ephemeral instance: " + change);
+        };
     }
 
     private static void requireNoHeader(Map<String, String> metadata) {

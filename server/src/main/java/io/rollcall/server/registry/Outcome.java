@@ -59,25 +59,21 @@ public sealed interface Outcome {
 
     /** Converts the answer of the store. */
     static Outcome of(ProposeResult result) {
-        if (result instanceof ProposeResult.Committed committed) {
-            return new Committed(committed.version(), committed.seq());
-        } else if (result instanceof ProposeResult.Conflict conflict) {
-            return new Refused(
-                    Reason.PRECONDITION_FAILED,
-                    conflict.version() == 0
-                            ? "there is no persistent entry of this id"
-                            : "the entry has version " + conflict.version());
-        } else if (result instanceof ProposeResult.NoQuorum none) {
-            return new Refused(
-                    none.fate() == ProposeResult.Fate.UNKNOWN ? Reason.IN_DOUBT : Reason.NO_QUORUM, none.why());
-        } else if (result instanceof ProposeResult.DiskFull full) {
-            return new Refused(Reason.DISK_FULL, full.why());
-        } else if (result instanceof ProposeResult.Full full) {
-            return new Refused(Reason.FULL, full.why());
-        } else if (result instanceof ProposeResult.Refused refused) {
-            return new Refused(Reason.NO_STORE, refused.why());
-        }
-        return new NotFound();
+        return switch (result) {
+            case ProposeResult.Committed committed -> new Committed(committed.version(), committed.seq());
+            case ProposeResult.Conflict conflict ->
+                new Refused(
+                        Reason.PRECONDITION_FAILED,
+                        conflict.version() == 0
+                                ? "there is no persistent entry of this id"
+                                : "the entry has version " + conflict.version());
+            case ProposeResult.NoQuorum none ->
+                new Refused(none.fate() == ProposeResult.Fate.UNKNOWN ? Reason.IN_DOUBT : Reason.NO_QUORUM, none.why());
+            case ProposeResult.DiskFull full -> new Refused(Reason.DISK_FULL, full.why());
+            case ProposeResult.Full full -> new Refused(Reason.FULL, full.why());
+            case ProposeResult.Refused refused -> new Refused(Reason.NO_STORE, refused.why());
+            default -> new NotFound();
+        };
     }
 
     /** Converts the answer of the replica. */

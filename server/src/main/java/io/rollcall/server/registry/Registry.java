@@ -100,14 +100,13 @@ public final class Registry {
     }
 
     private Outcome route(Change change, Caller caller) {
-        if (change instanceof Change.Register register) {
-            return register(register, caller);
-        } else if (change instanceof Change.SetMode move) {
-            return persistent.afterCatchUp(move.key(), () -> persistent.setMode(move.key(), move.mode(), caller));
-        } else if (change instanceof Change.Restore) {
-            return persistent.apply(change, caller);
-        }
-        return change(change, caller);
+        return switch (change) {
+            case Change.Register register -> register(register, caller);
+            case Change.SetMode move ->
+                persistent.afterCatchUp(move.key(), () -> persistent.setMode(move.key(), move.mode(), caller));
+            case Change.Restore _ -> persistent.apply(change, caller);
+            default -> change(change, caller);
+        };
     }
 
     /** Refuses to give an ephemeral instance values that the callers of another server would miss. */

@@ -183,7 +183,7 @@ final class PolledTransport implements RegistryTransport {
                     InputStream unpacked = unpacked(answer)) {
                 byte[] body = new CountedBody(unpacked, total, maxBytes).read();
                 // Gzip ends before the last chunk. The connection is reused only if that chunk is read too.
-                int unused = answer.body().read();
+                int _ = answer.body().read();
                 return new ServerReader.Answer(
                         answer.head().status(), answer.head().headers(), body);
             }

@@ -344,7 +344,7 @@ final class RemoteLink implements ObservedTransport.Observer {
         RegistryClient old = client;
         client = null;
         if (old != null) {
-            var unused = old.closeAsync();
+            var _ = old.closeAsync();
         }
     }
 
@@ -413,7 +413,7 @@ final class RemoteLink implements ObservedTransport.Observer {
         closed = true;
         RegistryClient current = client;
         if (current != null) {
-            var unused = current.closeAsync();
+            var _ = current.closeAsync();
         }
         ObservedTransport way = transport;
         if (way != null) {

@@ -49,7 +49,7 @@ public final class ServerUnderTest {
 
     private static synchronized URI named(String property, String... settings) {
         String url = System.getProperty(property, "");
-        return URI.create(url.isBlank() ? STARTED.computeIfAbsent(property, unused -> start(settings)) : url);
+        return URI.create(url.isBlank() ? STARTED.computeIfAbsent(property, _ -> start(settings)) : url);
     }
 
     private static String start(String... settings) {

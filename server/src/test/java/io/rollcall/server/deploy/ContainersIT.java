@@ -31,8 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Starts the three nodes of the Compose file with Podman, with the user, limits and volumes of that file. They share the
  * network of this machine, so each has another port. Build the image as docs/install.md says, with {@code podman
- * --storage-driver vfs}. Without a registry, root creates its base with {@code mmdebstrap --variant=minbase bookworm
- * base.tar} and {@code podman --storage-driver vfs import base.tar docker.io/library/debian:bookworm-slim}.
+ * --storage-driver vfs}. Without a registry, root creates its base with {@code mmdebstrap --variant=minbase trixie
+ * base.tar} and {@code podman --storage-driver vfs import base.tar docker.io/library/debian:trixie-slim}.
  */
 @Tag("system")
 class ContainersIT {

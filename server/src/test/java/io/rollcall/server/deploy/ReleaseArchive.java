@@ -16,7 +16,7 @@ public final class ReleaseArchive {
         try (Stream<Path> built = Files.list(Path.of("target"))) {
             return Needs.file(
                     built.filter(file -> file.getFileName().toString().matches("rollcall-[\\d.]+\\.tar\\.gz"))
-                            .max(Comparator.comparing(file -> file.toFile().lastModified()))
+                            .max(Comparator.comparingLong(file -> file.toFile().lastModified()))
                             .orElse(Path.of("target", "rollcall-VERSION.tar.gz")),
                     "mvn -Prelease -Dmaven.test.skip");
         }

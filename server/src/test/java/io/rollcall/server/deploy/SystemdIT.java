@@ -17,21 +17,19 @@ import org.junit.jupiter.api.Test;
 /**
  * Installs a node with the commands of docs/install.md in a Debian system that systemd runs, in namespaces of its own. The
  * system property {@code systemd.tree} names the folder with the system, which does not change. Root creates it
- * with {@code mmdebstrap --include=systemd-sysv,dbus,openjdk-17-jre-headless,curl,iproute2,procps bookworm FOLDER}. The
+ * with {@code mmdebstrap --include=systemd-sysv,dbus,openjdk-25-jre-headless,curl,iproute2,procps trixie FOLDER}. The
  * test also needs the package {@code systemd-container}, and the release archive.
  */
 @Tag("system")
 class SystemdIT {
     private static final Duration PATIENCE = Duration.ofMinutes(4);
-    private static final String READY =
-            """
+    private static final String READY = """
             until curl -sf -m 5 --cacert secured/clients/trusted.pem https://registry.example.org:8761/health/ready
             do sleep 1; done
             """;
 
     /** The addresses of the guide. */
-    private static final String NETWORK =
-            """
+    private static final String NETWORK = """
             ip link set lo up
             ip address add 10.0.0.5/32 dev lo
             echo '10.0.0.5 registry.example.org' >> /etc/hosts
@@ -71,9 +69,10 @@ class SystemdIT {
                 "they need a Debian system with systemd. Build it as SystemdIT says, and add -Dsystemd.tree");
         TestProcess system = boot(tree);
         try {
-            Awaitility.await().atMost(PATIENCE).ignoreExceptions().until(() -> run(
-                            system, "systemctl is-system-running")
-                    .equals("running"));
+            Awaitility.await()
+                    .atMost(PATIENCE)
+                    .ignoreExceptions()
+                    .until(() -> run(system, "systemctl is-system-running").equals("running"));
             run(system, NETWORK + installation() + READY);
             assertThat(run(system, "ps -o user= -C java")).isEqualTo("rollcall");
             run(system, "until journalctl -u rollcall | grep -q 'has loaded BoringSSL'; do sleep 1; done");

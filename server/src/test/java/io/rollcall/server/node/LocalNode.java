@@ -198,6 +198,7 @@ public class LocalNode implements HttpTarget, AutoCloseable {
         return this;
     }
 
+    @SuppressWarnings("this-escape") // the parts read only fields of this class
     protected LocalNode(Setup setup) {
         Map<String, String> settings = new TreeMap<>(DEFAULTS);
         settings.putAll(setup.inRealTime ? Map.of() : VIRTUAL_DEFAULTS);

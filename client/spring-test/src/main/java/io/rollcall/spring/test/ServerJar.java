@@ -43,6 +43,11 @@ final class ServerJar {
             return new Running(ports.get(0), ports.get(1), (BooleanSupplier) node);
         } catch (ReflectiveOperationException wrongJar) {
             throw new IllegalStateException("rollcall.jar in this module is broken", wrongJar);
+        } catch (UnsupportedClassVersionError older) {
+            throw new IllegalStateException(
+                    "@WithRollcall needs Java 25 or later, but the tests run on Java " + Runtime.version()
+                            + ". Run them on a newer JDK; the application can keep its target version",
+                    older);
         } finally {
             caller.setContextClassLoader(before);
         }

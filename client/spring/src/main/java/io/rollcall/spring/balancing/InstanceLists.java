@@ -38,6 +38,7 @@ public final class InstanceLists {
         return convert(service, client.vip(service));
     }
 
+    @SuppressWarnings("ReferenceEquality") // comparing the elements would cost as much as converting them
     private List<ServiceInstance> convert(String service, List<Instance> byAddress) {
         List<Instance> instances = byAddress.isEmpty() ? client.directory().application(service) : byAddress;
         if (instances.isEmpty()) {

@@ -59,6 +59,7 @@ public record InstanceTable(NameMap<Map<String, RegisteredInstance>> byApplicati
         return new InstanceTable(byApplication.with(changed, Map::isEmpty));
     }
 
+    @SuppressWarnings("ReferenceEquality") // a shared map has no changes
     public List<RegistryChange> changesSince(InstanceTable before) {
         List<RegistryChange> changes = new ArrayList<>();
         byApplication.forEachUnshared(before.byApplication, (app, instances) -> {

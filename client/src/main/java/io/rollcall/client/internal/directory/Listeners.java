@@ -42,6 +42,7 @@ public final class Listeners {
         return () -> listeners.remove(listener);
     }
 
+    @SuppressWarnings("ReferenceEquality") // a fast path for unchanged lists
     public void changed(Directory before, Directory after) {
         for (Listener listener : listeners) {
             List<Instance> was = before.application(listener.app);

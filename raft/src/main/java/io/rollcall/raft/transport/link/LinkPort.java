@@ -147,7 +147,7 @@ public final class LinkPort implements Closeable {
             log.debug("a member ended its connection during the TLS handshake", why);
             return;
         }
-        // Java 25 writes the name of the TLS alert before the message.
+        // Java writes the name of the TLS alert before the message.
         String message = String.valueOf(why.getMessage()).replaceFirst("^\\([a-z_]+\\) ", "");
         String reason = TlsFailure.explain(why);
         if (message.startsWith("Received fatal alert")) {

@@ -145,7 +145,7 @@ class MemberLinkTest {
     void a_member_that_does_not_read_blocks_no_caller() throws Exception {
         ServerSocket silent = members.listen();
         MemberLink link = members.link(silent.getLocalPort());
-        CompletableFuture<Void> unused = link.open();
+        CompletableFuture<Void> _ = link.open();
         greetBack(silent, link);
 
         // Much more than the operating system keeps for both sockets.

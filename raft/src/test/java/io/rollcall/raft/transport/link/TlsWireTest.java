@@ -153,7 +153,7 @@ class TlsWireTest {
         SSLSocket caller = (SSLSocket) members.closing(
                 TestIdentity.trusting("TLS", ours).getSocketFactory().createSocket("127.0.0.1", port.getLocalPort()));
         speak(caller, offered.isEmpty() ? new String[0] : offered.split(" ", -1));
-        Future<?> unused = members.writers.submit(caller::getSession);
+        Future<?> _ = members.writers.submit(caller::getSession);
 
         assertThatThrownBy(() -> wire(ours, ours).accept(members.closing(port.accept())))
                 .hasMessageContaining("not from a member");

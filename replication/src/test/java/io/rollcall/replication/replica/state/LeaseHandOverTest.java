@@ -63,7 +63,7 @@ class LeaseHandOverTest {
             time.advance(Duration.ofMillis(1));
             RequestOutcome outcome = replica.renew(key(id), OptionalLong.empty(), null, RequestOrigin.CLIENT);
             renewed.add(outcome);
-            lastDone = outcome == RequestOutcome.DONE ? time.nanos() : lastDone;
+            lastDone = outcome.equals(RequestOutcome.DONE) ? time.nanos() : lastDone;
             within = false;
         }
     }

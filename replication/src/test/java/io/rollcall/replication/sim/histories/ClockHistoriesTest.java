@@ -51,7 +51,7 @@ class ClockHistoriesTest {
         story.network.heal();
         story.pass(15);
 
-        if (story.renew(story.machine(1), "k", stamp + 1_000) == RequestOutcome.NOT_FOUND) {
+        if (story.renew(story.machine(1), "k", stamp + 1_000).equals(RequestOutcome.NOT_FOUND)) {
             story.register(story.machine(1), "k", stamp + 1_000, "new");
         }
         story.pass(2);

@@ -68,7 +68,7 @@ class PartitionHistoriesTest {
         story.network.cut(here, home);
 
         for (int second = 1; second <= 200; second++) {
-            if (second % 30 == 0 && story.renew(here, "k") == RequestOutcome.NOT_FOUND) {
+            if (second % 30 == 0 && story.renew(here, "k").equals(RequestOutcome.NOT_FOUND)) {
                 story.register(here, "k", Story.START + second, "hello");
             }
             story.pass(1);

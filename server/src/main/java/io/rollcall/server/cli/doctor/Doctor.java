@@ -31,6 +31,7 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -156,7 +157,7 @@ public record Doctor(Config config, InstantSource wall, RandomGenerator random) 
             clocks.addAll(askAtOnce(others, environment, other -> clock(other, probes)));
             found.addAll(new ClockCheck(config, clocks).run());
         }
-        return found;
+        return Collections.unmodifiableList(found);
     }
 
     /** Asks each peer on its own thread, so that the timeouts of hung peers do not add up. */

@@ -16,6 +16,7 @@ import io.rollcall.server.platform.logging.Words;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -127,7 +128,7 @@ record ListCheck(SortedMap<String, NodeClient> nodes, Consumer<Duration> sleep) 
             found.add(
                     Finding.note("More namespaces have different lists: " + (lasting.size() - MOST_NAMESPACES) + "."));
         }
-        return found;
+        return Collections.unmodifiableList(found);
     }
 
     private Finding problem(Differences differences) {

@@ -99,7 +99,7 @@ final class GrpcCopyConnection implements CopyConnection {
      */
     private void requireLoginIfNeeded() {
         if (server.credentials().isEmpty()) {
-            var unused = list(new ServiceName("", "rollcall")).get();
+            var _ = list(new ServiceName("", "rollcall")).get();
         }
     }
 

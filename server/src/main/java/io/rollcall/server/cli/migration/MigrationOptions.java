@@ -62,7 +62,7 @@ final class MigrationOptions {
         }
         ListingReader reader = new ListingReader(http);
         return () -> nodes.namespace()
-                .filter(unused -> address.namespace().isEmpty())
+                .filter(_ -> address.namespace().isEmpty())
                 .map(namespace -> reader.read(address, namespace, notes))
                 .orElseGet(() -> reader.read(address));
     }

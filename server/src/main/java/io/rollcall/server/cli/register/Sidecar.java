@@ -85,7 +85,7 @@ final class Sidecar {
             StandardStreams.queue();
             RegistryClient started = startClient.get();
             client = started;
-            var unused = started.readyAsync()
+            var _ = started.readyAsync()
                     .thenRun(() -> console.warn("registered " + instance.app() + " " + instance.id() + " at "
                             + HostAndPort.join(
                                     instance.hostName(), instance.port().number())));

@@ -52,7 +52,9 @@ public final class AccessCommand {
                 String name,
                 String role,
                 String kind,
-                @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String condition) {
+
+                @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+                String condition) {
             static Line of(AccessFile.Permit permit) {
                 if (permit instanceof AccessFile.Rule rule) {
                     return new Line(
@@ -229,7 +231,7 @@ public final class AccessCommand {
     private static AccessFile change(
             Path file, Console console, Supplier<AccessFile> reading, UnaryOperator<AccessFile> change) {
         Runnable whenBusy = () -> console.err().println("Waiting for another command that changes " + file + ".");
-        try (var unused = UpdateLock.of(file, whenBusy)) {
+        try (var _ = UpdateLock.of(file, whenBusy)) {
             AccessFile before = reading.get();
             change.apply(before).write(file);
             return before;

@@ -4,6 +4,7 @@ import io.rollcall.server.platform.config.CommandVariable;
 import io.rollcall.server.platform.config.Keys;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -138,7 +139,7 @@ public record Instructions(Path folder, Launcher launcher) {
             lines.add("   The settings also need these files at each new node: "
                     + String.join(", ", copied.missingFiles()));
         }
-        return lines;
+        return Collections.unmodifiableList(lines);
     }
 
     private List<String> start(SetupPlan plan, List<PlannedNode> nodes) {
@@ -157,7 +158,7 @@ public record Instructions(Path folder, Launcher launcher) {
             String command = "cd " + path(node.name()) + " && " + serve;
             lines.add(plan.isCluster() ? "  (" + command + ") &" : "  " + command);
         }
-        return lines;
+        return Collections.unmodifiableList(lines);
     }
 
     private List<String> variables(SetupPlan plan) {

@@ -72,7 +72,7 @@ final class CallerSearch {
         String address = interest.address().getHostAddress();
         if (interest.name().equals(CallerTable.ALL)) {
             wholeList
-                    .computeIfAbsent(interest.protocol(), unused -> new HashSet<>())
+                    .computeIfAbsent(interest.protocol(), _ -> new HashSet<>())
                     .add(address + " " + Objects.requireNonNullElse(interest.identity(), ""));
             return;
         }

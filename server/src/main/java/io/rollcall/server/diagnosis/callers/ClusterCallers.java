@@ -43,8 +43,9 @@ final class ClusterCallers {
 
     private void add(String name, NodeCallers answer) {
         answer.callers().forEach(client -> callers.merge(NodeCallers.key(client), client, NodeCallers::merged));
-        answer.wholeList().forEach((protocol, some) -> readers.computeIfAbsent(protocol, unused -> new HashSet<>())
-                .addAll(some));
+        answer.wholeList()
+                .forEach((protocol, some) ->
+                        readers.computeIfAbsent(protocol, _ -> new HashSet<>()).addAll(some));
         if (answer.started()) {
             gaps.add("Node " + name + " has started recently, so clients that have not asked since are missing.");
         }

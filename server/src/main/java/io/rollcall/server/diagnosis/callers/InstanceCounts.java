@@ -47,7 +47,7 @@ final class InstanceCounts {
             }
             addresses++;
             known = Collections.newSetFromMap(new IdentityHashMap<>(1));
-            subscribers.computeIfAbsent(key, unused -> new HashMap<>()).put(address, known);
+            subscribers.computeIfAbsent(key, _ -> new HashMap<>()).put(address, known);
         }
         if (subscriber != null) {
             known.add(subscriber);
@@ -73,8 +73,7 @@ final class InstanceCounts {
         Map<Key, Map<String, Integer>> sums =
                 new TreeMap<>(Comparator.comparing(Key::namespace).thenComparing(Key::name));
         answers.forEach(one -> {
-            Map<String, Integer> sum =
-                    sums.computeIfAbsent(new Key(one.name, one.namespace), unused -> new HashMap<>());
+            Map<String, Integer> sum = sums.computeIfAbsent(new Key(one.name, one.namespace), _ -> new HashMap<>());
             one.subscribers.forEach((address, count) -> sum.merge(address, count, Integer::sum));
         });
         return sums.entrySet().stream()

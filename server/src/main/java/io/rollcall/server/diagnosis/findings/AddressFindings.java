@@ -8,6 +8,7 @@ import io.rollcall.server.feature.Finding;
 import io.rollcall.server.platform.network.LocalAddress;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,7 @@ public final class AddressFindings {
                 .ifPresent(node -> found.add(outside(node)));
         found.addAll(
                 ofSetting(nodes.stream().filter(node -> node.allow() != null).toList()));
-        return found;
+        return Collections.unmodifiableList(found);
     }
 
     /** Applies the rules about sources. The list may have an instance once for each node. */

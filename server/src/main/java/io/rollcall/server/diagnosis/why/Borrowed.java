@@ -10,6 +10,7 @@ import io.rollcall.server.registry.compose.Origin;
 import io.rollcall.server.registry.compose.Ranking;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -93,7 +94,7 @@ public final class Borrowed {
                     "Instances of a fallback that are left out, because an own instance serves their name or virtual address: "
                             + ranking.servedHere() + ".");
         }
-        return story;
+        return Collections.unmodifiableList(story);
     }
 
     private static String rank(Ranking ranking) {

@@ -11,6 +11,7 @@ import io.rollcall.server.registry.compose.Origin;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -76,7 +77,7 @@ public final class InstanceStory {
         if (facts.listed().onlyThroughEureka()) {
             story.add("It sends its heartbeats to a Eureka server, which passes them on.");
         }
-        return story;
+        return Collections.unmodifiableList(story);
     }
 
     private static String ofHeld(InstanceKey key, InstanceFacts facts, ProtectionDocument protection) {

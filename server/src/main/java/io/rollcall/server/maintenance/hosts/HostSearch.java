@@ -8,6 +8,7 @@ import io.rollcall.server.platform.config.NearNames;
 import io.rollcall.server.platform.network.Placement;
 import io.rollcall.server.registry.selectors.StatementFields;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -23,7 +24,10 @@ import org.jspecify.annotations.Nullable;
  *     has. They may run elsewhere, because containers on different machines can have the same address
  * @param absence says that the host has no instance, and suggests a similar name; null if it has one
  */
-public record HostSearch(List<LiveInstance> onHost, List<LiveInstance> neighbours, @Nullable String absence) {
+public record HostSearch(
+        List<LiveInstance> onHost,
+        List<LiveInstance> neighbours,
+        @Nullable String absence) {
 
     /**
      * Says what a list of the host's instances in one namespace omits.
@@ -53,7 +57,7 @@ public record HostSearch(List<LiveInstance> onHost, List<LiveInstance> neighbour
         if (!readsAll) {
             notes.add("this account may not read all namespaces, so the host may have more instances");
         }
-        return notes;
+        return Collections.unmodifiableList(notes);
     }
 
     private static Optional<String> joined(Stream<String> names) {

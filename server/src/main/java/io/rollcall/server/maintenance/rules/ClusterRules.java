@@ -96,7 +96,7 @@ public final class ClusterRules {
     }
 
     private void compare() {
-        var unused = catchUp().thenAccept(missing -> {
+        var _ = catchUp().thenAccept(missing -> {
             if (missing.isEmpty() && hasStarted.getAsBoolean()) {
                 rules.endUnused(key -> registry.own(key) != null, wall.millis());
             }

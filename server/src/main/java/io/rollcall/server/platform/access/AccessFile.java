@@ -82,7 +82,7 @@ public final class AccessFile {
                 throw new IllegalArgumentException(
                         "a line has a name, a role without spaces, and one condition or password");
             }
-            Identity unused = Identity.parse(name, condition.fillWithStars(role));
+            Identity _ = Identity.parse(name, condition.fillWithStars(role));
         }
 
         /** The most that this line can permit, with each placeholder replaced by a wildcard. */
@@ -217,9 +217,12 @@ public final class AccessFile {
 
     /** Returns a warning for each condition whose source the node lacks. It quotes nothing from the file. */
     public List<String> unknownSources(Path file, Set<String> known) {
-        return warnings(file, Rule.class, rule -> Optional.of(rule.condition.source())
-                .filter(source -> !known.contains(source))
-                .map(source -> "the line matches no caller, because " + whyUnknown(source, known)));
+        return warnings(
+                file,
+                Rule.class,
+                rule -> Optional.of(rule.condition.source())
+                        .filter(source -> !known.contains(source))
+                        .map(source -> "the line matches no caller, because " + whyUnknown(source, known)));
     }
 
     private static String whyUnknown(String source, Set<String> known) {

@@ -38,12 +38,11 @@ public final class AuditLog {
     public record Sender(InetAddress address, String name) {
         @Override
         public String toString() {
-            String shown =
-                    switch (name) {
-                        case "" -> "an anonymous client";
-                        case Credentials.HIDDEN_NAME -> "a client with an unknown name";
-                        default -> "'" + Excerpt.of(name, ProofRules.LONGEST_NAME) + "'";
-                    };
+            String shown = switch (name) {
+                case "" -> "an anonymous client";
+                case Credentials.HIDDEN_NAME -> "a client with an unknown name";
+                default -> "'" + Excerpt.of(name, ProofRules.LONGEST_NAME) + "'";
+            };
             return shown + " at " + address.getHostAddress();
         }
     }
@@ -68,7 +67,7 @@ public final class AuditLog {
      * @param cause the detail of the answer, whose length is limited
      */
     public void refused(Sender sender, String request, int status, String cause) {
-        refusals.computeIfAbsent(status, unused -> new LongAdder()).increment();
+        refusals.computeIfAbsent(status, _ -> new LongAdder()).increment();
         String shown = Excerpt.of(request, LONGEST_TEXT);
         if (isFirstInMinute(new Warning(sender, Integer.toString(status)))) {
             log.warn("refused {} from {} with {}: {}", shown, sender, status, cause);

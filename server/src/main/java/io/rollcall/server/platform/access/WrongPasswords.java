@@ -49,7 +49,7 @@ final class WrongPasswords {
 
     /** Counts a password that is to be checked, unless its source has tried too many others. */
     boolean mayTry(Source source, HeaderHash hash) {
-        Set<HeaderHash> passwords = tried.get(source, unused -> new HashSet<>());
+        Set<HeaderHash> passwords = tried.get(source, _ -> new HashSet<>());
         return passwords.contains(hash) || (passwords.size() < MOST_TRIED && passwords.add(hash));
     }
 

@@ -128,10 +128,15 @@ public record Key<T>(
 
     /** A key whose value is one of these lower-case words, written in any letter case. */
     public static Key<String> word(String name, String fallback, String allowed, String meaning, String... words) {
-        return new Key<>(name, fallback, allowed, meaning, text -> Arrays.stream(words)
-                .filter(text::equalsIgnoreCase)
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("not allowed")));
+        return new Key<>(
+                name,
+                fallback,
+                allowed,
+                meaning,
+                text -> Arrays.stream(words)
+                        .filter(text::equalsIgnoreCase)
+                        .findFirst()
+                        .orElseThrow(() -> new IllegalArgumentException("not allowed")));
     }
 
     public static Key<Integer> number(String name, int fallback, int least, int most, String meaning) {
@@ -255,7 +260,7 @@ public record Key<T>(
 
     boolean allows(String text) {
         try {
-            var unused = reading.apply(text);
+            var _ = reading.apply(text);
             return true;
         } catch (IllegalArgumentException wrong) {
             return false;

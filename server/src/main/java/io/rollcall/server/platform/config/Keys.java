@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
 /**
  * The configuration keys of every node; a feature declares its own. Settings of the
  * replication are declared in {@link ReplicatorSettings} and {@link ReplicaSettings}. Each declaration says whether the key is
- * {@link Key#shared() shared}, and whether it is a {@link Key#guard guard}.
+ * {@link Key#shared() shared}.
  */
 public final class Keys {
     private static final List<Key<?>> ALL = new ArrayList<>();

@@ -23,7 +23,7 @@ public final class NamedPaths {
 
     public static List<String> of(Key<?> key, String text) {
         List<String> paths = new ArrayList<>();
-        String unused = map(key, text, path -> {
+        String _ = map(key, text, path -> {
             paths.add(path);
             return path;
         });

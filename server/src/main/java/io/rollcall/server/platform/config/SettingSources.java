@@ -2,6 +2,7 @@ package io.rollcall.server.platform.config;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -135,6 +136,6 @@ final class SettingSources {
                 changed.add(key);
             }
         }
-        return changed;
+        return Collections.unmodifiableList(changed);
     }
 }

@@ -55,7 +55,7 @@ record ValueExpansion(Map<String, String> environment, List<String> warnings) {
     /** Returns why the key does not allow the expanded value. */
     static Optional<String> error(Key<?> key, RawValue given, Map<String, String> environment) {
         try {
-            var unused = key.read(quietly(key, given, environment), given.source());
+            var _ = key.read(quietly(key, given, environment), given.source());
             return Optional.empty();
         } catch (InvalidConfigException wrong) {
             return Optional.of(String.valueOf(wrong.getMessage()));

@@ -21,25 +21,22 @@ public record Lookup(Dns dns, AddressForm form, String scheme) {
 
     /** Returns the peers of a source, sorted: at least one, at most {@link Discovery#MAX_PEERS}. Blocks. */
     public List<PeerAddress> peers(PeerSource source) throws IOException {
-        List<String> texts;
-        if (source instanceof PeerSource.Fixed fixed) {
-            return List.of(fixed.address());
-        } else if (source instanceof PeerSource.Underscored underscored) {
-            UnderscoredUrl url = underscored.url();
-            texts = List.of(url.start() + url.host() + url.end());
-        } else if (source instanceof PeerSource.Name name) {
-            texts = dns.addresses(name.host()).stream()
-                    .map(address -> form.url(scheme, address, name.port()))
-                    .toList();
-        } else if (source instanceof PeerSource.Service service) {
-            texts = dns.targets(service.name()).stream()
-                    .map(target -> form.url(scheme, target.host(), target.port()))
-                    .toList();
-        } else if (source instanceof PeerSource.Listed listed) {
-            texts = lines(listed.file());
-        } else {
-            throw new IllegalArgumentException("a source of a new kind: " + source);
-        }
+        return switch (source) {
+            case PeerSource.Fixed fixed -> List.of(fixed.address());
+            case PeerSource.Underscored(UnderscoredUrl url) -> peersAt(List.of(url.start() + url.host() + url.end()));
+            case PeerSource.Name name ->
+                peersAt(dns.addresses(name.host()).stream()
+                        .map(address -> form.url(scheme, address, name.port()))
+                        .toList());
+            case PeerSource.Service service ->
+                peersAt(dns.targets(service.name()).stream()
+                        .map(target -> form.url(scheme, target.host(), target.port()))
+                        .toList());
+            case PeerSource.Listed listed -> peersAt(lines(listed.file()));
+        };
+    }
+
+    private List<PeerAddress> peersAt(List<String> texts) throws IOException {
         TreeSet<PeerAddress> peers = new TreeSet<>();
         for (String text : texts) {
             for (String resolved : resolved(text)) {

@@ -102,7 +102,7 @@ final class FastLane extends BaseFilter {
         context.suspend();
         NextAction suspended = context.getSuspendAction();
         inFlight.one();
-        CompletableFuture<Void> unused = change.thenAccept(
+        CompletableFuture<Void> _ = change.thenAccept(
                 whole -> onReader(context, () -> context.resume(send(context, request, route, whole, begin))));
         return suspended;
     }

@@ -137,11 +137,11 @@ public final class HttpServer implements AutoCloseable {
     }
 
     private void insertAfterCodec(Filter filter) {
-        listener.registerAddOn((unused, chain) -> chain.add(chain.indexOfType(StrictCodec.class) + 1, filter));
+        listener.registerAddOn((_, chain) -> chain.add(chain.indexOfType(StrictCodec.class) + 1, filter));
     }
 
     private void insertBeforeDispatcher(Filter filter) {
-        listener.registerAddOn((unused, chain) -> chain.add(chain.indexOfType(HttpServerFilter.class), filter));
+        listener.registerAddOn((_, chain) -> chain.add(chain.indexOfType(HttpServerFilter.class), filter));
     }
 
     /** Whether an answered request shows a known caller. Without an access file, any request but a probe does. */
@@ -199,6 +199,9 @@ public final class HttpServer implements AutoCloseable {
                 .setSelectorRunnersCount(Math.max(2, Runtime.getRuntime().availableProcessors()));
         listener.setMaxHttpHeaderSize(8_192);
         listener.setMaxRequestHeaders(100);
+        // Paced writes shrink a connection's queue to one byte, and a further write must not fail. UnreadData limits
+        // the queues.
+        listener.setPendingBytesHardLimitMultiplier(Integer.MAX_VALUE);
         listener.getKeepAlive().setMaxRequestsCount(-1);
         listener.getKeepAlive().setIdleTimeoutInSeconds((int) tuning.idle().toSeconds());
         listener.setDefaultErrorPageGenerator((request, status, reason, description, exception) -> Problem.ofStatus(

@@ -246,7 +246,7 @@ final class RequestDispatcher extends HttpHandler {
         if (change == null) {
             return false;
         }
-        CompletableFuture<Void> unused = change.thenAccept(reply -> later.execute(() -> {
+        CompletableFuture<Void> _ = change.thenAccept(reply -> later.execute(() -> {
             if (response.isSuspended()) {
                 sender.send(request, response, reply);
             }

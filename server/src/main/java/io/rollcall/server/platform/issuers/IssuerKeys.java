@@ -129,7 +129,7 @@ public final class IssuerKeys {
         }
         CompletableFuture<Boolean> succeeded = new CompletableFuture<>();
         Loop.Timer wait = loop.after(MAX_WAIT, () -> succeeded.complete(false));
-        var unused = provider.call(this::download)
+        var _ = provider.call(this::download)
                 .whenCompleteAsync(
                         (fetched, thrown) -> {
                             isFetching = false;
@@ -166,7 +166,7 @@ public final class IssuerKeys {
         keys = fetched.keys();
         endpoints = fetched.endpoints();
         failure = Optional.empty();
-        var unused = provider.call(() -> saved.save(keys));
+        var _ = provider.call(() -> saved.save(keys));
     }
 
     private void fail(String why) {

@@ -10,7 +10,7 @@ public final class LimitHits {
     private final ConcurrentMap<Key<?>, LongAdder> counts = new ConcurrentHashMap<>();
 
     public void count(Key<?> limit) {
-        counts.computeIfAbsent(limit, unused -> new LongAdder()).increment();
+        counts.computeIfAbsent(limit, _ -> new LongAdder()).increment();
     }
 
     public long of(Key<?> limit) {

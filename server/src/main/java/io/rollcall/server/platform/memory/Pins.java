@@ -54,7 +54,7 @@ public final class Pins {
 
     PinnedList.Pin add(PinnedList<?> list) {
         pinned.merge(list, 1, Integer::sum);
-        return () -> pinned.computeIfPresent(list, (unused, pins) -> pins == 1 ? null : pins - 1);
+        return () -> pinned.computeIfPresent(list, (_, pins) -> pins == 1 ? null : pins - 1);
     }
 
     /** Notes a change of the registry, and has the loop count soon if a list is pinned. It does not block. */

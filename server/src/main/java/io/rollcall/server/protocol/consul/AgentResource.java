@@ -65,8 +65,7 @@ public record AgentResource(String nodeName, RegistryReader reader) implements D
 
     /** The address that the client has called, because the node's own may be private. */
     private static String server(Request request) {
-        CatalogRequest unused =
-                CatalogRequest.of(request.getRequest(), remote -> false); // It refuses another data center.
+        CatalogRequest _ = CatalogRequest.of(request.getRequest(), remote -> false); // It refuses another data center.
         String host = request.getHeader(Header.Host);
         return quoted(host == null || host.isEmpty() ? "localhost" : host);
     }

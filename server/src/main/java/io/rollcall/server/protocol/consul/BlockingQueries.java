@@ -65,7 +65,7 @@ final class BlockingQueries {
         });
         waiting.incrementAndGet();
         loop.execute(() -> add(query, waiter));
-        CompletableFuture<Void> unused = waiter.over.thenRun(() -> {
+        CompletableFuture<Void> _ = waiter.over.thenRun(() -> {
             timer.cancel();
             hangUps.cancel();
             waiting.decrementAndGet();
@@ -80,7 +80,7 @@ final class BlockingQueries {
             waiter.over.complete(null);
             return;
         }
-        Group group = groups.computeIfAbsent(query, unused -> new Group());
+        Group group = groups.computeIfAbsent(query, _ -> new Group());
         group.waiters.add(waiter);
         // This waiter may have a later answer, and a switch to a fallback can bring the checked version back.
         group.checked.clear();

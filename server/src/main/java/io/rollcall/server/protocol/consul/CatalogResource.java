@@ -150,7 +150,7 @@ public record CatalogResource(NodeContext node, Catalog catalog, BlockingQueries
             CatalogRequest asked = asked(request);
             CatalogQuery query = reading.apply(asked);
             long index = asked.index();
-            Duration unused = asked.waitTime(); // A wrong time is refused also if the request does not wait.
+            Duration _ = asked.waitTime(); // A wrong time is refused also if the request does not wait.
             Reply refusal = refusal(asked, query);
             if (refusal != null) {
                 return refusal;
@@ -218,7 +218,7 @@ public record CatalogResource(NodeContext node, Catalog catalog, BlockingQueries
             hasHungUp.set(HangUps.hasHungUp(connection));
             return hasHungUp.get();
         });
-        CompletableFuture<Void> unused = over.thenRun(() -> watches.release(address));
+        CompletableFuture<Void> _ = over.thenRun(() -> watches.release(address));
         return new Reply.Deferred(over, () -> {
             if (hasHungUp.get()) {
                 // The client still gets its answer, because it may have closed only its sending side.

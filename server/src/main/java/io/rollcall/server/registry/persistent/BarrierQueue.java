@@ -55,7 +55,7 @@ final class BarrierQueue {
         }
         confirming = true;
         Set<InstanceKey> keys = Set.copyOf(waiting);
-        CompletableFuture<ProposeResult> unused =
+        CompletableFuture<ProposeResult> _ =
                 store.barrier().whenComplete((result, failed) -> loop.execute(() -> answered(keys, result)));
     }
 

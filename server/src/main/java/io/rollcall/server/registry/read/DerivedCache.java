@@ -38,7 +38,8 @@ public final class DerivedCache<K, V> {
      * @param value null if the budget refused it
      * @param neededBytes what the refused attempt had asked for
      */
-    private record Entry<V>(WeakReference<ListVersion> version, @Nullable V value, int bytes, long neededBytes) {}
+    private record Entry<V>(
+            WeakReference<ListVersion> version, @Nullable V value, int bytes, long neededBytes) {}
 
     DerivedCache(HeapBudget budget, LongSupplier capacity, ToLongBiFunction<K, V> bytes) {
         this.budget = budget;
@@ -66,7 +67,7 @@ public final class DerivedCache<K, V> {
         }
         try (Grant grant = new Grant(budget)) {
             AtomicReference<NoRoomException> refused = new AtomicReference<>();
-            Entry<V> made = entries.asMap().compute(key, (unused, other) -> {
+            Entry<V> made = entries.asMap().compute(key, (_, other) -> {
                 boolean isCurrent = other != null && other.version.refersTo(version);
                 if (isCurrent && other.value != null) {
                     return other;

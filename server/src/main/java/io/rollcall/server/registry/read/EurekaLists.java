@@ -172,7 +172,7 @@ public final class EurekaLists {
             made = answers.asMap()
                     .compute(
                             key,
-                            (unused, other) ->
+                            (_, other) ->
                                     other != null && serves(other, query, arrivedNanos) ? other : render(key, other));
         }
         if (made != null && made.answer != null) {

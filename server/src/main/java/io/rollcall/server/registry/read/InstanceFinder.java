@@ -11,6 +11,7 @@ import io.rollcall.server.registry.view.ApplicationView;
 import io.rollcall.server.registry.view.Block;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -99,7 +100,7 @@ final class InstanceFinder {
                             }
                         }
                     });
-            return found;
+            return Collections.unmodifiableList(found);
         } catch (NoRoomException refused) {
             // An operator must be able to take out a host while the heap is short.
             return blocks(applications.all());

@@ -182,6 +182,6 @@ public final class ApplicationIndex implements ListVersion {
                                 Objects.requireNonNull(is == null ? was : is).shownName(), was, is)));
             }
         }
-        return changes;
+        return Collections.unmodifiableList(changes);
     }
 }

@@ -6,6 +6,7 @@ import io.rollcall.client.model.internal.HostAndPort;
 import io.rollcall.replication.replica.state.LiveInstance;
 import java.net.InetAddress;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -82,6 +83,6 @@ public record ProcessAddress(String address, int port, String hostName) {
                 }
             }
         }
-        return found;
+        return Collections.unmodifiableMap(found);
     }
 }

@@ -94,8 +94,9 @@ final class CatchUp {
         if (isNewFollower(watcher) || since.filter() != group.token(now).filter()) {
             return Optional.empty();
         }
-        return frames.computeIfAbsent(new Resumed(since, group), unused -> keys(since, group, now)
-                .map(keys -> group.missed(keys, since, now, json)));
+        return frames.computeIfAbsent(
+                new Resumed(since, group),
+                _ -> keys(since, group, now).map(keys -> group.missed(keys, since, now, json)));
     }
 
     private Optional<Set<InstanceKey>> keys(WatchToken since, WatcherGroup group, Round now) {
@@ -108,13 +109,15 @@ final class CatchUp {
         if (isAhead(since, group, now) || !(missed.get(since.position()) instanceof MissedChanges.These these)) {
             return Optional.empty();
         }
-        return source.entries().changedSince(since.raftAll()).flatMap(persistent -> source.log()
-                .since(since.skips(), watched)
-                .map(skipped -> {
-                    Set<InstanceKey> keys = new LinkedHashSet<>(these.keys());
-                    keys.addAll(persistent);
-                    keys.addAll(skipped);
-                    return keys;
-                }));
+        return source.entries()
+                .changedSince(since.raftAll())
+                .flatMap(persistent -> source.log()
+                        .since(since.skips(), watched)
+                        .map(skipped -> {
+                            Set<InstanceKey> keys = new LinkedHashSet<>(these.keys());
+                            keys.addAll(persistent);
+                            keys.addAll(skipped);
+                            return keys;
+                        }));
     }
 }

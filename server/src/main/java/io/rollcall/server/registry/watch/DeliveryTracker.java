@@ -153,7 +153,7 @@ public final class DeliveryTracker {
         loop.after(QUERY_INTERVAL, once);
         Check check = check(query);
         if (check != null) {
-            var unused = check.complete().thenRun(() -> loop.execute(once));
+            var _ = check.complete().thenRun(() -> loop.execute(once));
         }
     }
 
@@ -247,7 +247,7 @@ public final class DeliveryTracker {
     /** Returns the check for a query, and starts it if necessary; null while this node lacks the change. */
     private @Nullable Check check(DeliveryQuery query) {
         return source.mayBeRead() && source.includes(query.upTo(), query.raft())
-                ? checks.get(query.number(), unused -> deliver(query))
+                ? checks.get(query.number(), _ -> deliver(query))
                 : checks.getIfPresent(query.number());
     }
 }

@@ -61,7 +61,7 @@ final class WatcherAdmission {
 
     /** Undoes {@link #reserve}. */
     void free(InetAddress address) {
-        byAddress.computeIfPresent(address, (unused, count) -> count == 1 ? null : count - 1);
+        byAddress.computeIfPresent(address, (_, count) -> count == 1 ? null : count - 1);
         admitted.decrementAndGet();
     }
 

@@ -37,7 +37,7 @@ final class Watchers {
     }
 
     void add(Watcher watcher) {
-        watcher.group = groups.computeIfAbsent(watcher.group.name, unused -> {
+        watcher.group = groups.computeIfAbsent(watcher.group.name, _ -> {
             indexes.computeIfAbsent(watcher.group.filter.namespace(), first -> new GroupIndex())
                     .add(watcher.group);
             return watcher.group;

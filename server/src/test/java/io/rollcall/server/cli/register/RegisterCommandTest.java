@@ -185,6 +185,7 @@ class RegisterCommandTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
+            quoteCharacter = '`',
             value = {
                 "register shop --id a|Missing required option: '--port=PORT'",
                 "register shop --id a/b --port 80|instanceId has U+002F",

@@ -167,6 +167,7 @@ class AccessCommandTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
+            quoteCharacter = '`',
             value = {
                 "add joe boss|'boss' is no role",
                 "add a:b read|'a:b' is no name",

@@ -250,8 +250,7 @@ class InitCommandTest {
         Path own = copyOfCluster();
         Path source = own.resolve("a/rollcall.yaml");
         Files.writeString(own.resolve("a/west.login"), "east:secret");
-        String added =
-                """
+        String added = """
                 outages:
                   optional: ["*-JOB"]
                 health.checks: 'DB: http header="X-Note: a # b"'
@@ -393,6 +392,7 @@ class InitCommandTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
+            quoteCharacter = '`',
             value = {
                 "10.0.0.5|'10.0.0.5' does not have the form NAME=HOST",
                 "a=|a: '' is neither a host name nor an IP address",

@@ -129,6 +129,6 @@ class TutorialIT {
 
     private String withFreePorts(String printed) {
         return PORT.matcher(printed)
-                .replaceAll(port -> String.valueOf(ports.computeIfAbsent(port.group(), unused -> Ports.free())));
+                .replaceAll(port -> String.valueOf(ports.computeIfAbsent(port.group(), _ -> Ports.free())));
     }
 }

@@ -3,6 +3,7 @@ package io.rollcall.server.conformance.kit;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
@@ -16,7 +17,7 @@ final class KitExtension implements ParameterResolver, BeforeEachCallback, TestW
     private static Kit kit(ExtensionContext context) {
         return context.getRoot()
                 .getStore(Namespace.create(Kit.class))
-                .getOrComputeIfAbsent(Kit.class, unused -> new Kit(), Kit.class);
+                .computeIfAbsent(Kit.class, _ -> new Kit(), Kit.class);
     }
 
     private static ConformanceKit section(ExtensionContext context) {
@@ -49,12 +50,12 @@ final class KitExtension implements ParameterResolver, BeforeEachCallback, TestW
     }
 
     @Override
-    public void testFailed(ExtensionContext context, Throwable cause) {
+    public void testFailed(ExtensionContext context, @Nullable Throwable cause) {
         record(context, KitTable.FAILED);
     }
 
     @Override
-    public void testAborted(ExtensionContext context, Throwable cause) {
+    public void testAborted(ExtensionContext context, @Nullable Throwable cause) {
         record(context, KitTable.NOT_RUN);
     }
 

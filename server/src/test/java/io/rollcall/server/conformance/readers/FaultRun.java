@@ -340,10 +340,8 @@ final class FaultRun implements AutoCloseable {
                         cluster.members().stream().filter(this::mayBecomeHome).toList());
             }
 
-            /**
-             * A paused node may get the registration too. A former home behind a split takes the instance back if the
-             * record arrives while the new home still seems silent.
-             */
+            // A paused node may get the registration too. A former home behind a split takes the instance back if the
+            // record arrives while the new home still seems silent.
             private boolean mayBecomeHome(VirtualNode node) {
                 return node.equals(writer.lastNode())
                         || !(node.isRunning() || node.isDown())
@@ -360,7 +358,8 @@ final class FaultRun implements AutoCloseable {
                 }
             }
 
-            /** The nodes to which the client's last home could not send its takeover. Each may keep one renewal to itself. */
+            // The nodes to which the client's last home could not send its takeover. Each may keep one renewal to
+            // itself.
             private final Set<VirtualNode> unaware = new HashSet<>();
 
             private void reachSide() {
@@ -460,9 +459,11 @@ final class FaultRun implements AutoCloseable {
 
     /** Returns the node from which most readers have their list. */
     VirtualNode readNode() {
-        return Collections.max(cluster.members(), Comparator.comparingLong(node -> lastLists.values().stream()
-                .filter(list -> list.node().equals(node))
-                .count()));
+        return Collections.max(
+                cluster.members(),
+                Comparator.comparingLong(node -> lastLists.values().stream()
+                        .filter(list -> list.node().equals(node))
+                        .count()));
     }
 
     <T> T any(List<T> choices) {

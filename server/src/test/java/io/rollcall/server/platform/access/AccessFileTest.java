@@ -55,6 +55,7 @@ class AccessFileTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
+            quoteCharacter = '`',
             value = {
                 "orders                   | a line has a name, a role and a password, with spaces between",
                 "orders read              | a line has a name, a role and a password, with spaces between",

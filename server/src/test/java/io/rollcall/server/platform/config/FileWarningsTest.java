@@ -26,7 +26,7 @@ class FileWarningsTest {
 
     private List<String> logOf(String yaml, Map<String, String> variables) throws IOException {
         try (CapturedLog log = new CapturedLog(Config.class.getName())) {
-            var unused = Features.resolve(Optional.of(Files.writeString(file, yaml)), variables, Map.of());
+            var _ = Features.resolve(Optional.of(Files.writeString(file, yaml)), variables, Map.of());
             return List.copyOf(log.lines());
         }
     }

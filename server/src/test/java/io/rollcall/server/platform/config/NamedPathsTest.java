@@ -40,7 +40,7 @@ class NamedPathsTest {
         Path access = Files.createFile(folder.resolve("access"));
         List<String> notes = new ArrayList<>();
 
-        RawValue unused = NamedPaths.besideConfig(
+        RawValue _ = NamedPaths.besideConfig(
                 Keys.ACCESS_FILE, RawValue.of("access", "file x"), folder.resolve("x"), notes::add);
 
         assertThat(notes)

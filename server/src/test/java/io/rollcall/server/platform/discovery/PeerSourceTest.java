@@ -50,6 +50,7 @@ class PeerSourceTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
+            quoteCharacter = '`',
             value = {
                 "http://a:1,,http://b:1|an entry is empty: there is a comma too many",
                 "http://a:1,|an entry is empty",

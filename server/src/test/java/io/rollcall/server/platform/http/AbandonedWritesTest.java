@@ -31,7 +31,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Most callers close only their sending side. The node cannot tell that from a hang-up, and the test gets the answer. */
 @Tag("system")
-@Tag("each-jdk")
 class AbandonedWritesTest {
     private static final String EUREKA = "/eureka/apps/SHOP/shop-1";
     private static final String NATIVE = "/api/v1/instances/SHOP/shop-1";

@@ -32,7 +32,7 @@ final class NodeStop {
     }
 
     private static long waits(Thread thread) {
-        ThreadInfo running = ManagementFactory.getThreadMXBean().getThreadInfo(thread.getId());
+        ThreadInfo running = ManagementFactory.getThreadMXBean().getThreadInfo(thread.threadId());
         return running == null ? 0 : running.getWaitedCount();
     }
 }

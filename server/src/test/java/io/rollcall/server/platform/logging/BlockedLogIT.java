@@ -23,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a node whose output goes into a pipe that is not read. */
 @Tag("system")
-@Tag("each-jdk")
 class BlockedLogIT {
     private final int port = Ports.free(1).get(0);
     private final Process node;

@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("system")
-@Tag("each-jdk")
 class OutsideHeapTest {
     private final OutsideHeap outsideHeap = new OutsideHeap();
 

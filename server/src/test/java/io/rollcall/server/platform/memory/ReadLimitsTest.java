@@ -53,7 +53,6 @@ class ReadLimitsTest {
     }
 
     @Tag("system")
-    @Tag("each-jdk")
     @ParameterizedTest
     @ValueSource(
             strings = {

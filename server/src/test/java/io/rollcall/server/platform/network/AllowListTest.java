@@ -135,10 +135,11 @@ class AllowListTest {
                 "::/0 | 10.1.2.3 | 2001:0:7f00:1::1 | 80",
             })
     void other_targets_are_refused_with_address_and_list(String allow, String registrar, String target, int port) {
-        assertThat(refusal(allow, registrar, target, port)).hasValueSatisfying(words -> assertThat(words)
-                .startsWith(IpLiteral.withPort(address(target), port))
-                .contains("health.allow")
-                .contains("the entry was registered"));
+        assertThat(refusal(allow, registrar, target, port))
+                .hasValueSatisfying(words -> assertThat(words)
+                        .startsWith(IpLiteral.withPort(address(target), port))
+                        .contains("health.allow")
+                        .contains("the entry was registered"));
     }
 
     @Test
@@ -169,6 +170,7 @@ class AllowListTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
+            quoteCharacter = '`',
             value = {
                 "loopback,,registrar | an entry is empty",
                 "loopback, | an entry is empty",

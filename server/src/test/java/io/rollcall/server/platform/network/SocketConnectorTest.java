@@ -67,7 +67,6 @@ class SocketConnectorTest {
     }
 
     @Tag("system")
-    @Tag("each-jdk")
     @Test
     @EnabledOnOs(OS.LINUX)
     void a_full_backlog_gives_no_answer() throws IOException {

@@ -23,7 +23,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("system")
-@Tag("each-jdk")
 class NativeCryptoTest {
     private final Path folder;
     private final TestAuthority authority;

@@ -20,7 +20,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The tests write their own ClientHello of TLS 1.2, because the policy of a JDK may forbid its client to offer SHA-1. */
 @Tag("system")
-@Tag("each-jdk")
 class Sha2KeysTest {
     private static final int ALERT = 21;
     private static final byte SERVER_KEY_EXCHANGE = 12;

@@ -126,7 +126,7 @@ public final class Traffic implements AutoCloseable {
 
     /** Returns instances whose ids no other test uses. */
     public static IntFunction<FleetInstance> unique(Duration lease) {
-        return unused -> FleetInstance.of("live-" + SERIAL.incrementAndGet(), lease);
+        return _ -> FleetInstance.of("live-" + SERIAL.incrementAndGet(), lease);
     }
 
     /**

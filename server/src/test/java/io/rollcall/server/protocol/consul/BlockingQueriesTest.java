@@ -114,7 +114,7 @@ class BlockingQueriesTest {
     @Test
     void a_return_to_the_fallback_between_two_checks_ends_the_wait() {
         String path = SHOP + "?ns=laptop";
-        var unused = block(path, "");
+        var _ = block(path, "");
         // This check notes the borrowed version, and delays the next one.
         node.register(at("OTHER", "a", "10.0.0.2", 80));
         node.pass(Duration.ZERO);

@@ -18,8 +18,7 @@ import org.junit.jupiter.api.Test;
 class MetricsTableTest {
     private static final Path PAGE = Path.of("..", "docs", "monitoring.md");
 
-    private static final String HEAD =
-            """
+    private static final String HEAD = """
             | Metric | Type | Labels | Meaning |
             |---|---|---|---|
             """;
@@ -79,6 +78,7 @@ class MetricsTableTest {
                             "jvm_classes_unloaded_classes_total",
                             "jvm_memory_committed_bytes",
                             "jvm_memory_max_bytes",
+                            "jvm_memory_used_after_last_gc_bytes",
                             "jvm_memory_used_bytes",
                             "jvm_threads_daemon_threads",
                             "jvm_threads_live_threads",

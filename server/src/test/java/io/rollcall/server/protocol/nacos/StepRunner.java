@@ -44,21 +44,20 @@ final class StepRunner implements AutoCloseable {
     /** The answer: {@code status} and {@code body} for HTTP, otherwise the message. */
     JsonNode run(String step) {
         String[] words = step.split(" ", 4);
-        JsonNode answer =
-                switch (words[0]) {
-                    case "grpc" -> connection(words[1]).ask(words[2], words[3].replace("'NS'", "'" + namespace + "'"));
-                    case "close" -> {
-                        connection(words[1]).close();
-                        connections.remove(words[1]);
-                        lastPushes.remove(words[1]);
-                        yield JsonNodeFactory.instance.objectNode();
-                    }
-                    case "pushed" -> {
-                        takePushes();
-                        yield lastPushes.getOrDefault(words[1], JsonNodeFactory.instance.objectNode());
-                    }
-                    default -> http(words[0], words[1]);
-                };
+        JsonNode answer = switch (words[0]) {
+            case "grpc" -> connection(words[1]).ask(words[2], words[3].replace("'NS'", "'" + namespace + "'"));
+            case "close" -> {
+                connection(words[1]).close();
+                connections.remove(words[1]);
+                lastPushes.remove(words[1]);
+                yield JsonNodeFactory.instance.objectNode();
+            }
+            case "pushed" -> {
+                takePushes();
+                yield lastPushes.getOrDefault(words[1], JsonNodeFactory.instance.objectNode());
+            }
+            default -> http(words[0], words[1]);
+        };
         return JsonText.read(answer.toString().replace(namespace, "NS"));
     }
 
@@ -76,7 +75,7 @@ final class StepRunner implements AutoCloseable {
     }
 
     private GrpcClient connection(String name) {
-        return connections.computeIfAbsent(name, unused -> {
+        return connections.computeIfAbsent(name, _ -> {
             GrpcClient client = new GrpcClient(port, null);
             client.send(
                     "ConnectionSetupRequest",

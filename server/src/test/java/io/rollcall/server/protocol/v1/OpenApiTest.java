@@ -4,18 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.networknt.schema.DisallowUnknownKeywordFactory;
-import com.networknt.schema.JsonMetaSchema;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.NonValidationKeyword;
+import com.networknt.schema.InputFormat;
 import com.networknt.schema.SchemaLocation;
-import com.networknt.schema.SpecVersion;
-import com.networknt.schema.ValidationMessage;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.dialect.Dialect;
+import com.networknt.schema.dialect.Dialects;
+import com.networknt.schema.keyword.DisallowUnknownKeywordFactory;
+import com.networknt.schema.keyword.NonValidationKeyword;
 import io.rollcall.server.node.LocalNode;
 import io.rollcall.testkit.HttpAnswer;
 import io.rollcall.testkit.InstanceBody;
-import io.rollcall.testkit.JsonText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -34,7 +32,7 @@ class OpenApiTest {
     private static final String DOCUMENT = "urn:rollcall:openapi";
 
     /** A misspelled keyword in a schema would check nothing, so unknown keywords are errors. */
-    private static final JsonMetaSchema STRICT = JsonMetaSchema.builder(JsonMetaSchema.getV202012())
+    private static final Dialect STRICT = Dialect.builder(Dialects.getDraft202012())
             .keywords(Stream.of("openapi", "info", "servers", "security", "tags", "paths", "components")
                     .map(NonValidationKeyword::new)
                     .toList())
@@ -45,7 +43,7 @@ class OpenApiTest {
     private final LocalNode node = new LocalNode("fallback=borrower=public");
 
     private final JsonNode document = node.get("/openapi.json").json();
-    private final JsonSchemaFactory schemas;
+    private final SchemaRegistry schemas;
 
     /**
      * One call of an operation.
@@ -181,8 +179,7 @@ class OpenApiTest {
     OpenApiTest() {
         document.findParents("properties").forEach(OpenApiTest::allowNoMore);
         String text = document.toString();
-        schemas = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012, builder -> builder.metaSchema(STRICT)
-                .schemaLoaders(loaders -> loaders.schemas(Map.of(DOCUMENT, text))));
+        schemas = SchemaRegistry.withDialect(STRICT, builder -> builder.schemas(Map.of(DOCUMENT, text)));
     }
 
     /** The published description leaves room for later fields. A test must notice a field that it lacks. */
@@ -304,10 +301,9 @@ class OpenApiTest {
                 .isEmpty();
     }
 
-    private Set<ValidationMessage> wrong(String pointer, String json) {
+    private List<com.networknt.schema.Error> wrong(String pointer, String json) {
         assertThat(document.at(pointer).isMissingNode()).as(pointer).isFalse();
-        JsonSchema schema = schemas.getSchema(SchemaLocation.of(DOCUMENT + "#" + pointer));
-        return schema.validate(JsonText.read(json));
+        return schemas.getSchema(SchemaLocation.of(DOCUMENT + "#" + pointer)).validate(json, InputFormat.JSON);
     }
 
     private static String escaped(String step) {

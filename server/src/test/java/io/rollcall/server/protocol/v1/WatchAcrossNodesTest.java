@@ -410,10 +410,9 @@ class WatchAcrossNodesTest {
             } else if (what < 46) {
                 at.clearOverride(key, InstanceStatus.UP);
             } else if (what < 52) {
-                var unused =
-                        at.store.propose(Command.register(instance(key.app(), key.id(), ++content), Expected.ANYTHING));
+                var _ = at.store.propose(Command.register(instance(key.app(), key.id(), ++content), Expected.ANYTHING));
             } else if (what < 56) {
-                var unused = at.store.propose(new Command.Cancel(key, Expected.ANYTHING));
+                var _ = at.store.propose(new Command.Cancel(key, Expected.ANYTHING));
             } else if (what < 60) {
                 at.replica.entryKeys().note(key, random.nextBoolean() ? InstanceStatus.DOWN : InstanceStatus.UP);
             } else if (what < 64) {

@@ -212,7 +212,7 @@ class RenderedOnceTest {
             List<Answer> answers =
                     inParallel(4, i -> Objects.requireNonNull(reader.eureka().read(Query.ALL, GZIP)));
 
-            assertThat(answers).allMatch(answer -> answer == answers.get(0));
+            assertThat(answers).allSatisfy(answer -> assertThat(answer).isSameAs(answers.getFirst()));
             assertThat(reader.eureka().renderings()).isEqualTo(before + 1);
         }
     }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
@@ -50,7 +51,7 @@ public final class SavedLists {
         try {
             new ListFile(config, InstantSource.system())
                     .read(new ListFile.Address(port, false), (instance, downtime) -> all.add(instance));
-            return all;
+            return Collections.unmodifiableList(all);
         } catch (IOException notYet) {
             return List.of();
         }

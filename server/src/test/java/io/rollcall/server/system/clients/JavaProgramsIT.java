@@ -142,7 +142,6 @@ class JavaProgramsIT {
         run(
                 0,
                 "-Xmx64m",
-                // With one thread in the pool, Java 17 would not use it.
                 "-Djava.util.concurrent.ForkJoinPool.common.parallelism=2",
                 "-cp",
                 path(CLASS_PATH, System.getProperty("java.class.path")),

@@ -31,7 +31,7 @@ public final class ServerOfClass implements ParameterResolver {
         }
         Class<?> tests = context.getRequiredTestClass();
         return ofClass.getStore(Namespace.create(ServerOfClass.class))
-                .getOrComputeIfAbsent(tests, unused -> start(tests), ServerProcess.class);
+                .computeIfAbsent(tests, _ -> start(tests), ServerProcess.class);
     }
 
     /** All secured nodes of a JVM share their files, because keys take seconds to create. */

@@ -117,7 +117,7 @@ class RollingDeployTest {
     @Test
     void an_instance_that_does_not_wait_for_its_drain_causes_failed_calls() {
         assertCallsFail("IMPATIENT", client -> {
-            CompletionStage<Drained> unused = client.drainAsync(SHORT_WAIT);
+            CompletionStage<Drained> _ = client.drainAsync(SHORT_WAIT);
         });
     }
 

@@ -30,7 +30,7 @@ class MixedClusterIT {
     private static MixedCluster cluster;
 
     /** The member that a client uses, in the order of {@link MixedCluster#all}. */
-    private enum Side {
+    enum Side {
         SPRING_1(0),
         SPRING_2(1),
         OURS_3(2),

@@ -41,7 +41,7 @@ public final class ListeningClient implements AutoCloseable {
     public static void main(String[] arguments) throws IOException {
         Instance instance = Instance.of(arguments[2], arguments[2], arguments[3], arguments[3], new Port(PORT, true));
         try (ServerSocket port = new ServerSocket(PORT)) {
-            var unused = RegistryClient.start(ClientSettings.builder()
+            var _ = RegistryClient.start(ClientSettings.builder()
                     .server(arguments[0])
                     .trust(Path.of(arguments[1]))
                     .instance(instance.withLease(LEASE))

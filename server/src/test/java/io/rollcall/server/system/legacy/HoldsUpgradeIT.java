@@ -60,7 +60,7 @@ class HoldsUpgradeIT {
     @Test
     void skips_outlast_an_upgrade_and_no_release_hides_an_instance_that_returns() {
         cluster.start();
-        var unused = clients.scheduleWithFixedDelay(this::renewAndRead, 0, 1, TimeUnit.SECONDS);
+        var _ = clients.scheduleWithFixedDelay(this::renewAndRead, 0, 1, TimeUnit.SECONDS);
         IntStream.range(0, 12).forEach(number -> renewing.add(register(cluster.b, "living-" + number)));
         IntStream.range(0, 8).forEach(number -> dead.add(register(cluster.a, "dead-" + number)));
         awaitSkipsAt(cluster.nodes);

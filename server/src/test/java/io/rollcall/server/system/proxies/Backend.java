@@ -62,8 +62,10 @@ final class Backend implements AutoCloseable {
         assertThat(node.putJson(path(), body)).matches(HttpAnswer::isGood);
     }
 
-    /** Drains this instance. The node must count the proxies, which all call from one address. */
-    /** Repeats the drain until it is complete, and returns the time that the polling callers still need. */
+    /**
+     * Repeats the drain until it is complete, and returns the time that the polling callers still need. The node must
+     * count the proxies, which all call from one address.
+     */
     Duration drainAt(HttpTarget node) {
         AtomicReference<JsonNode> last = new AtomicReference<>();
         Eventually.asserted(() -> {

@@ -28,7 +28,7 @@ final class DeployedProcess implements AutoCloseable {
         CompletableFuture.delayedExecutor(START_TIME.toMillis(), TimeUnit.MILLISECONDS)
                 .execute(() -> {
                     backend.isReady = instance.status() == InstanceStatus.UP;
-                    var unused = client.registerAsync(instance);
+                    var _ = client.registerAsync(instance);
                 });
     }
 

@@ -25,12 +25,6 @@ import java.util.concurrent.TimeUnit;
 final class Rollout implements AutoCloseable {
     private static final String SUBNET = "127.0.1.";
     private static final Duration CRASH_AFTER = Duration.ofSeconds(5);
-    private static final String DEPLOY =
-            """
-            #!/bin/sh
-            touch "%1$s/wanted-$1"
-            while [ -e "%1$s/wanted-$1" ]; do sleep 0.1; done
-            """;
 
     final Shell shell;
 
@@ -51,7 +45,11 @@ final class Rollout implements AutoCloseable {
         shell = new Shell(folder);
         shell.environment.put("ROLLCALL_AT", node.url());
         Files.setPosixFilePermissions(
-                Files.writeString(folder.resolve("deploy"), DEPLOY.formatted(folder)),
+                Files.writeString(folder.resolve("deploy"), """
+            #!/bin/sh
+            touch "%1$s/wanted-$1"
+            while [ -e "%1$s/wanted-$1" ]; do sleep 0.1; done
+            """.formatted(folder)),
                 PosixFilePermissions.fromString("rwxr-xr-x"));
         for (int host = 1; host <= 3; host++) {
             InstanceBody old = InstanceBody.of(place(host).instance().withLease(new LeaseTerms(30, 900)));
@@ -99,9 +97,11 @@ final class Rollout implements AutoCloseable {
         kill(at.host());
         node.delete("/eureka/apps/ORDERS/" + at.host());
         running.put(at.host(), client.start(at));
-        Eventually.until("the release is listed", () -> node.json("/eureka/apps/ORDERS")
-                .findValuesAsText("ipAddr")
-                .contains(at.host()));
+        Eventually.until(
+                "the release is listed",
+                () -> node.json("/eureka/apps/ORDERS")
+                        .findValuesAsText("ipAddr")
+                        .contains(at.host()));
         if (crashes) {
             CompletableFuture.delayedExecutor(CRASH_AFTER.toMillis(), TimeUnit.MILLISECONDS)
                     .execute(() -> kill(at.host()));

@@ -3,6 +3,7 @@ package io.rollcall.server.platform.http.codec;
 import io.rollcall.server.platform.http.reply.Problem;
 import io.rollcall.server.platform.http.reply.Reply;
 import io.rollcall.server.platform.http.wire.RequestHead;
+import org.glassfish.grizzly.http.HttpHeaderTooLargeException;
 import org.glassfish.grizzly.http.HttpPacketParsing;
 import org.glassfish.grizzly.http.HttpRequestPacket;
 import org.glassfish.grizzly.http.HttpResponsePacket;
@@ -41,10 +42,6 @@ final class RequestRefusals {
         if (request.getMethod() == Method.CONNECT) {
             return refused(request, HttpStatus.NOT_IMPLEMENTED_501, "this server is no proxy");
         }
-        if (!request.isChunked() && headers.contains(Header.TransferEncoding)) {
-            // In a head that arrives in pieces, Grizzly recognizes "chunked" only in lower case.
-            request.setChunked(true);
-        }
         if (request.getMethod().getPayloadExpectation() == Method.PayloadExpectation.NOT_ALLOWED
                 && (request.isChunked() || request.getContentLength() > 0)) {
             // Grizzly would read the body as the next request.
@@ -71,7 +68,7 @@ final class RequestRefusals {
     /** Chooses the status for a head that Grizzly could not read. */
     static void explainHead(HttpRequestPacket request, Throwable broken) {
         String words = String.valueOf(broken.getMessage());
-        if (broken instanceof MimeHeaders.MaxHeaderCountExceededException || words.contains("header is too large")) {
+        if (broken instanceof HttpHeaderTooLargeException) {
             refused(request, HttpStatus.REQUEST_HEADER_FIELDS_TOO_LARGE, "the headers are too many or too long");
         } else if (words.contains("line is too large")) {
             refused(request, HttpStatus.REQUEST_URI_TOO_LONG_414, "the request line is too long");

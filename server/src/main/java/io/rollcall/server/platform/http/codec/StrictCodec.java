@@ -12,6 +12,7 @@ import io.rollcall.server.platform.http.route.BodyLimit;
 import io.rollcall.server.platform.http.route.RequestTimes;
 import io.rollcall.server.platform.http.wire.RequestDeadline;
 import java.io.IOException;
+import java.util.Properties;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.glassfish.grizzly.Buffer;
@@ -94,7 +95,8 @@ public final class StrictCodec extends HttpServerFilter implements AddOn {
                 listener.getKeepAlive(),
                 null,
                 listener.getMaxRequestHeaders(),
-                listener.getMaxResponseHeaders());
+                listener.getMaxResponseHeaders(),
+                withoutHeaderChecks());
         this.firstByteMillis = tuning.firstByte().toMillis();
         this.headMillis = config.get(Keys.LIMIT_BODY_TIME).toMillis();
         this.paths = paths;
@@ -112,6 +114,14 @@ public final class StrictCodec extends HttpServerFilter implements AddOn {
                 addTransferEncoding(new StrictChunks(lenient, maxHeadersSize));
             }
         }
+    }
+
+    /** {@link RequestRefusals} checks the headers. Grizzly's check would take a line without a colon for the end of the head. */
+    private static Properties withoutHeaderChecks() {
+        Properties properties = new Properties();
+        properties.setProperty(STRICT_HEADER_NAME_VALIDATION_RFC_9110, "false");
+        properties.setProperty(STRICT_HEADER_VALUE_VALIDATION_RFC_9110, "false");
+        return properties;
     }
 
     /** Replaces the codec of a listener. */
@@ -201,7 +211,7 @@ public final class StrictCodec extends HttpServerFilter implements AddOn {
 
     @Override
     public NextAction handleEvent(FilterChainContext context, FilterChainEvent event) throws IOException {
-        if (event.type() == RESPONSE_COMPLETE_EVENT.type()) {
+        if (event.type().equals(RESPONSE_COMPLETE_EVENT.type())) {
             ConnectionMemory memory = ConnectionMemory.of(context.getConnection());
             memory.endRequest();
             if (memory.isAnonymous()
@@ -243,6 +253,9 @@ public final class StrictCodec extends HttpServerFilter implements AddOn {
 
     @Override
     protected void onHttpHeadersEncoded(HttpHeader header, FilterChainContext context) {
+        if (header instanceof HttpResponsePacket response && response.isInterimResponse()) {
+            return;
+        }
         if (!header.getProcessingState().isStayAlive()) {
             LAST_ANSWER.set(context.getConnection(), true);
         }
@@ -264,6 +277,10 @@ public final class StrictCodec extends HttpServerFilter implements AddOn {
         state.offset = Math.max(state.offset, at);
         return at < input.limit();
     }
+
+    /** Grizzly would collect the responses to pipelined requests in a buffer that no budget counts. */
+    @Override
+    protected void onPipelinedInput(FilterChainContext context) {}
 
     /** The JDK's HTTP client offers an upgrade. Grizzly would take the next bytes for the new protocol. */
     @Override

@@ -188,6 +188,7 @@ public record ClientCertificates(TrustedFile authorities) {
         }
 
         @Override
+        @SuppressWarnings("ReferenceEquality") // each request checks this, and a reload creates a new object
         public ProofStanding at(Instant now) {
             if (now.isAfter(end)) {
                 return expired();

@@ -63,6 +63,6 @@ final class ConnectionLimits extends BaseFilter {
 
     void closed(InetAddress address) {
         open.decrementAndGet();
-        byAddress.computeIfPresent(address, (unused, count) -> count == 1 ? null : count - 1);
+        byAddress.computeIfPresent(address, (_, count) -> count == 1 ? null : count - 1);
     }
 }

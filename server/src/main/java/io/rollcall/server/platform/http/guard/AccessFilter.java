@@ -167,8 +167,7 @@ public final class AccessFilter extends BaseFilter {
         // Suspend the connection until the password or token is checked, so that no thread has to wait.
         context.suspend();
         NextAction suspended = context.getSuspendAction();
-        CompletableFuture<Void> unused =
-                check.thenAccept(authentication -> resume(context, request, authentication, began));
+        CompletableFuture<Void> _ = check.thenAccept(authentication -> resume(context, request, authentication, began));
         return suspended;
     }
 
@@ -216,7 +215,7 @@ public final class AccessFilter extends BaseFilter {
         if (change != null
                 && context.getMessage() instanceof HttpPacket packet
                 && packet.getHttpHeader() instanceof HttpResponsePacket response
-                && !response.isAcknowledgement()) {
+                && !response.isInterimResponse()) {
             UNANSWERED.remove(context.getConnection());
             change.answered(response.getStatus());
         }

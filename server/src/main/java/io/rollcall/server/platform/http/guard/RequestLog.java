@@ -88,7 +88,7 @@ public final class RequestLog extends BaseFilter {
 
     @Override
     public NextAction handleEvent(FilterChainContext context, FilterChainEvent event) {
-        if (event.type() == HttpServerFilter.RESPONSE_COMPLETE_EVENT.type()) {
+        if (event.type().equals(HttpServerFilter.RESPONSE_COMPLETE_EVENT.type())) {
             HttpContext http = HttpContext.get(context);
             if (http != null) {
                 end(http.getRequest());

@@ -33,7 +33,7 @@ final class RequestLanes {
      * Runs or queues a request. Throws {@link java.util.concurrent.RejectedExecutionException} if the node has stopped.
      */
     synchronized void add(URI url, FutureTask<?> request) {
-        Lane lane = lanes.computeIfAbsent(url, unused -> new Lane());
+        Lane lane = lanes.computeIfAbsent(url, _ -> new Lane());
         if (lane.threads == THREADS_PER_URL) {
             lane.waiting.add(request);
         } else {

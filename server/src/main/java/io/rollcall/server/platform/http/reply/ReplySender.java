@@ -84,7 +84,7 @@ public record ReplySender(
         whole = inForm(request.getRequest(), whole);
         response.setStatus(whole.status());
         whole.headers().forEach(response::setHeader);
-        if (whole.status() != HttpStatus.NO_CONTENT_204) {
+        if (!whole.status().equals(HttpStatus.NO_CONTENT_204)) {
             response.setContentLength(whole.length());
         }
         if (whole.length() > SEND_BUFFER) {
@@ -136,7 +136,7 @@ public record ReplySender(
                 fail(request, response, failure);
             }
         };
-        CompletableFuture<Void> unused = deferred.until().thenRun(() -> {
+        CompletableFuture<Void> _ = deferred.until().thenRun(() -> {
             try {
                 workers.executor(WorkerPool.LONG_POLLS).execute(answer);
             } catch (RejectedExecutionException full) {
@@ -152,7 +152,7 @@ public record ReplySender(
         response.setStatus(reply.status());
         date(response);
         reply.headers().forEach(response::setHeader);
-        if (reply.status() != HttpStatus.NO_CONTENT_204) {
+        if (!reply.status().equals(HttpStatus.NO_CONTENT_204)) {
             response.setContentLength(reply.length());
         }
         Buffer body = reply.length() == 0

@@ -21,7 +21,7 @@ public final class RequestTimes {
      * @param bodyLimit the limit for which the route answers 413
      */
     public RouteTimes of(String label, BodyLimit bodyLimit) {
-        return routes.computeIfAbsent(label, unused -> new RouteTimes(bodyLimit));
+        return routes.computeIfAbsent(label, _ -> new RouteTimes(bodyLimit));
     }
 
     /** The number of requests that were refused because of a limit. */

@@ -85,7 +85,7 @@ final class FrameCopier extends ChannelInboundHandlerAdapter {
         if (length > MAX_PAYLOAD_BYTES) {
             // With TLS, the channel stays active until the close is sent.
             bytes.skipBytes(bytes.readableBytes());
-            ChannelFuture unused = context.close();
+            ChannelFuture _ = context.close();
             return null;
         }
         return new CountedBuffer(HEADER_BYTES + length, memory).writeBytes(header);

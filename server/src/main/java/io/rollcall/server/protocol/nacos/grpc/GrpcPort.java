@@ -141,7 +141,7 @@ public final class GrpcPort {
         public void channelActive(ChannelHandlerContext context) {
             session = context.channel().remoteAddress() == null ? null : sessions.admit(context);
             if (session == null) {
-                ChannelFuture unused = context.close();
+                ChannelFuture _ = context.close();
             } else {
                 context.pipeline()
                         .addAfter(context.name(), null, new FrameCopier(session.inbound))
@@ -167,7 +167,7 @@ public final class GrpcPort {
             } else {
                 log.debug("a Nacos connection failed", failure);
             }
-            ChannelFuture unused = context.close();
+            ChannelFuture _ = context.close();
         }
     }
 

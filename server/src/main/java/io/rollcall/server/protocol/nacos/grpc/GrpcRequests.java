@@ -101,7 +101,7 @@ public final class GrpcRequests {
             Payload payload = Payload.decode(message);
             if (ConfigRequests.handles(payload) && session.isSetUp()) {
                 ConfigRequests.Answer given = configRequests.answer(session.address(), payload);
-                counts.computeIfAbsent(new Result(payload.type(), given.errorCode()), unused -> new LongAdder())
+                counts.computeIfAbsent(new Result(payload.type(), given.errorCode()), _ -> new LongAdder())
                         .increment();
                 return completedFuture(given.encode());
             }
@@ -119,7 +119,7 @@ public final class GrpcRequests {
         return answer.handle((encoded, failure) -> {
             NacosException refusal = failure == null ? null : NacosException.of(failure);
             Result result = new Result(counted, refusal == null ? 0 : refusal.code().grpc);
-            counts.computeIfAbsent(result, unused -> new LongAdder()).increment();
+            counts.computeIfAbsent(result, _ -> new LongAdder()).increment();
             return refusal == null ? encoded : Messages.error(refusal);
         });
     }

@@ -225,8 +225,7 @@ final class GrpcSession implements PushChannel {
     /** Completes on the thread of the connection, after a real time. */
     CompletableFuture<Void> after(Duration time) {
         CompletableFuture<Void> passed = new CompletableFuture<>();
-        Future<?> unused =
-                socket.executor().schedule(() -> passed.complete(null), time.toMillis(), TimeUnit.MILLISECONDS);
+        Future<?> _ = socket.executor().schedule(() -> passed.complete(null), time.toMillis(), TimeUnit.MILLISECONDS);
         return passed;
     }
 
@@ -267,6 +266,6 @@ final class GrpcSession implements PushChannel {
     @Override
     public void disconnect() {
         sent.incrementAndGet();
-        ChannelFuture unused = socket.close();
+        ChannelFuture _ = socket.close();
     }
 }

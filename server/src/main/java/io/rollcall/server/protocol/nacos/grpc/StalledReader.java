@@ -45,7 +45,7 @@ final class StalledReader extends ChannelOutboundHandlerAdapter {
         if (message instanceof ByteBuf bytes) {
             wrote(bytes.readableBytes());
         }
-        ChannelFuture unused = context.write(message, promise);
+        ChannelFuture _ = context.write(message, promise);
     }
 
     private synchronized void wrote(int bytes) {
@@ -82,8 +82,7 @@ final class StalledReader extends ChannelOutboundHandlerAdapter {
 
     private void checkLater() {
         if (socket.channel().isActive()) {
-            Future<?> unused =
-                    socket.executor().schedule(this::check, limit.toMillis() / CHECKS, TimeUnit.MILLISECONDS);
+            Future<?> _ = socket.executor().schedule(this::check, limit.toMillis() / CHECKS, TimeUnit.MILLISECONDS);
         }
     }
 
@@ -93,7 +92,7 @@ final class StalledReader extends ChannelOutboundHandlerAdapter {
                     "disconnected the Nacos client at {}, which took no answer or push for {} s",
                     socket.channel().remoteAddress(),
                     limit.toSeconds());
-            ChannelFuture unused = socket.close();
+            ChannelFuture _ = socket.close();
         }
     }
 

@@ -60,7 +60,7 @@ final class TlsDetector extends ChannelDuplexHandler {
         hello.writeBytes(ByteBufUtil.getBytes(bytes));
         bytes.release();
         if (hello.size() > MAX_HELLO_BYTES) {
-            ChannelFuture unused = context.close();
+            ChannelFuture _ = context.close();
         } else if (isFirst) {
             leaveQueue = connections.handshakes().begin(context.channel().remoteAddress(), () -> takeTurn(context));
         }
@@ -83,7 +83,7 @@ final class TlsDetector extends ChannelDuplexHandler {
             return;
         }
         SslHandler handler = new SslHandler(engine.ssl());
-        var unused = handler.handshakeFuture().addListener(handshake -> {
+        var _ = handler.handshakeFuture().addListener(handshake -> {
             if (handshake.isSuccess()) {
                 afterHandshake.accept(handler.engine().getSession());
             }
@@ -111,7 +111,7 @@ final class TlsDetector extends ChannelDuplexHandler {
         // First, because gRPC answers a failed write with further ones.
         context.pipeline().remove(this);
         for (Write write : waiting) {
-            ChannelFuture unused = context.write(write.message(), write.promise());
+            ChannelFuture _ = context.write(write.message(), write.promise());
         }
         waiting.clear();
         context.flush();

@@ -40,7 +40,7 @@ final class UnaryCall extends ServerCall.Listener<InputStream> {
         }
         hasRequest = true;
         try {
-            CompletableFuture<Void> unused = requests.answer(session, Payload.read(message), call::isCancelled)
+            CompletableFuture<Void> _ = requests.answer(session, Payload.read(message), call::isCancelled)
                     .thenAccept(this::answer);
         } catch (MalformedDocumentException broken) {
             refuse(String.valueOf(broken.getMessage()));

@@ -86,7 +86,7 @@ public final class UdpPush {
             InetSocketAddress target, ServiceQuery query, Logins.Admitted client, @Nullable Claim claim) {
         AtomicReference<ServiceListing> listing = new AtomicReference<>();
         try {
-            targets.compute(target, (unused, known) -> {
+            targets.compute(target, (_, known) -> {
                 Target current = known == null || known.hasEnded() ? new Target(target) : known;
                 Optional.ofNullable(client.login()).ifPresent(current.used::add);
                 try {
@@ -108,7 +108,7 @@ public final class UdpPush {
         for (InetSocketAddress target : targets.keySet()) {
             targets.computeIfPresent(
                     target,
-                    (unused, known) -> !known.hasEnded() && known.subscriber.keepRenewedWithin(EXPIRY) ? known : null);
+                    (_, known) -> !known.hasEnded() && known.subscriber.keepRenewedWithin(EXPIRY) ? known : null);
         }
     }
 
@@ -158,8 +158,7 @@ public final class UdpPush {
             }
             byte[] datagram = datagram(id, listing);
             if (datagram.length <= LARGEST_DATAGRAM) {
-                ChannelFuture unused =
-                        channel.writeAndFlush(new DatagramPacket(Unpooled.wrappedBuffer(datagram), target));
+                ChannelFuture _ = channel.writeAndFlush(new DatagramPacket(Unpooled.wrappedBuffer(datagram), target));
             }
         }
 

@@ -133,7 +133,7 @@ public final class ConnectionInstances {
         } else if (services.isEmpty()) {
             leases.holders.incrementAndGet();
         }
-        services.computeIfAbsent(instance.app(), unused -> new HashMap<>(2)).put(instance.key(), owned);
+        services.computeIfAbsent(instance.app(), _ -> new HashMap<>(2)).put(instance.key(), owned);
         lost.remove(instance.key());
         if (before == null) {
             leases.follow(instance.key(), this);

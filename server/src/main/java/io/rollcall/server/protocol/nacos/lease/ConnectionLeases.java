@@ -78,7 +78,7 @@ public final class ConnectionLeases {
     }
 
     void follow(InstanceKey key, ConnectionInstances connection) {
-        followers.compute(key, (unused, before) -> {
+        followers.compute(key, (_, before) -> {
             Set<ConnectionInstances> all = before == null ? new CopyOnWriteArraySet<>() : before;
             all.add(connection);
             return all;
@@ -86,7 +86,7 @@ public final class ConnectionLeases {
     }
 
     void unfollow(InstanceKey key, ConnectionInstances connection) {
-        followers.computeIfPresent(key, (unused, all) -> {
+        followers.computeIfPresent(key, (_, all) -> {
             all.remove(connection);
             return all.isEmpty() ? null : all;
         });

@@ -35,7 +35,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param audit null on a node without an access file
  */
-public record Naming(Registry registry, RegistryReader reader, InstantSource wall, @Nullable AuditLog audit) {
+public record Naming(
+        Registry registry,
+        RegistryReader reader,
+        InstantSource wall,
+        @Nullable AuditLog audit) {
     /** The stored form of an instance, without a version. */
     public static Instance stored(Service service, NacosInstance instance) {
         return service.namespace().stored(InstanceMapping.toRegistry(service.name(), instance));
@@ -222,7 +226,7 @@ public record Naming(Registry registry, RegistryReader reader, InstantSource wal
         if (audit != null && identity != null && identity.hasSomewhere(Role.OPERATE) && caller.address() != null) {
             AuditLog.Sender sender = new AuditLog.Sender(caller.address(), identity.name());
             String request = "Nacos " + describe(change) + " of " + change.key();
-            var unused = outcome.settled()
+            var _ = outcome.settled()
                     .thenAccept(settled -> audit.changed(
                             sender, request, settled instanceof Outcome.Refused refused ? refused.why() : "done"));
         }
@@ -244,13 +248,12 @@ public record Naming(Registry registry, RegistryReader reader, InstantSource wal
         if (!(outcome instanceof Outcome.Refused refused)) {
             return outcome;
         }
-        Code code =
-                switch (refused.reason()) {
-                    case FORBIDDEN, TOKEN_EXPIRED, ADDRESS_NOT_ALLOWED -> Code.FORBIDDEN;
-                    case WRONG_MODE, PRECONDITION_FAILED -> Code.INVALID;
-                    case NOT_READY -> Code.NOT_READY;
-                    case FULL, NO_QUORUM, IN_DOUBT, DISK_FULL, NO_STORE -> Code.UNAVAILABLE;
-                };
+        Code code = switch (refused.reason()) {
+            case FORBIDDEN, TOKEN_EXPIRED, ADDRESS_NOT_ALLOWED -> Code.FORBIDDEN;
+            case WRONG_MODE, PRECONDITION_FAILED -> Code.INVALID;
+            case NOT_READY -> Code.NOT_READY;
+            case FULL, NO_QUORUM, IN_DOUBT, DISK_FULL, NO_STORE -> Code.UNAVAILABLE;
+        };
         String doubt = refused.reason() == Outcome.Reason.IN_DOUBT ? "; the change may still happen" : "";
         throw new NacosException(code, refused.why() + doubt);
     }

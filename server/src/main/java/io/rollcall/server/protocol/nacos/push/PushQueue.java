@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,7 @@ final class PushQueue {
     private final Loop loop;
 
     /** In the order of their turns. No set is empty. */
-    private final Map<Namespace, Set<Runnable>> waiting = new LinkedHashMap<>();
+    private final SequencedMap<Namespace, Set<Runnable>> waiting = new LinkedHashMap<>();
 
     private boolean isScheduled;
 
@@ -30,7 +31,7 @@ final class PushQueue {
     }
 
     synchronized void add(Namespace namespace, Runnable job) {
-        waiting.computeIfAbsent(namespace, unused -> new LinkedHashSet<>()).add(job);
+        waiting.computeIfAbsent(namespace, _ -> new LinkedHashSet<>()).add(job);
         schedule();
     }
 
@@ -64,16 +65,16 @@ final class PushQueue {
     }
 
     private synchronized @Nullable Runnable next() {
-        if (waiting.isEmpty()) {
+        Map.Entry<Namespace, Set<Runnable>> first = waiting.pollFirstEntry();
+        if (first == null) {
             return null;
         }
-        Namespace namespace = waiting.keySet().iterator().next();
-        Set<Runnable> jobs = waiting.remove(namespace);
+        Set<Runnable> jobs = first.getValue();
         Iterator<Runnable> oldest = jobs.iterator();
         Runnable job = oldest.next();
         oldest.remove();
         if (!jobs.isEmpty()) {
-            waiting.put(namespace, jobs);
+            waiting.put(first.getKey(), jobs);
         }
         return job;
     }

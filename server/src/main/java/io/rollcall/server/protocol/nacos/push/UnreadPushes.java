@@ -30,7 +30,7 @@ final class UnreadPushes {
     }
 
     synchronized void giveBack(Namespace namespace, long bytes) {
-        taken.computeIfPresent(namespace, (unused, before) -> before == bytes ? null : before - bytes);
+        taken.computeIfPresent(namespace, (_, before) -> before == bytes ? null : before - bytes);
         budget.giveBack(Share.UNREAD_FRAMES, bytes);
     }
 }

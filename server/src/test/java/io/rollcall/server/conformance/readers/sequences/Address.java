@@ -95,28 +95,28 @@ final class Address {
     private String edit(Step step) {
         String eureka = "/eureka/apps/ORDERS/" + ip + ":8080";
         String status = step.text("status", "OUT_OF_SERVICE");
-        switch (step.verb()) {
+        return switch (step.verb()) {
             case EUREKA_OVERRIDE -> {
                 model.status.eurekaOverride(status);
-                return "PUT " + eureka + "/status?value=" + status;
+                yield "PUT " + eureka + "/status?value=" + status;
             }
             case EUREKA_REMOVE_OVERRIDE -> {
                 model.status.eurekaRemoveOverride(step.text("status", "UNKNOWN"));
-                return "DELETE " + eureka + "/status" + (step.has("status") ? "?value=" + status : "");
+                yield "DELETE " + eureka + "/status" + (step.has("status") ? "?value=" + status : "");
             }
             case EUREKA_METADATA -> {
                 model.status.eurekaMetadata(step.values());
-                return "PUT " + eureka + "/metadata?" + join(step.values(), "=", "&");
+                yield "PUT " + eureka + "/metadata?" + join(step.values(), "=", "&");
             }
             case REMOVE_OVERRIDE -> {
                 model.status.removeOverride();
-                return "DELETE " + path() + "/override";
+                yield "DELETE " + path() + "/override";
             }
             default -> {
                 model.status.override(status);
-                return "PUT " + path() + "/override?status=" + status;
+                yield "PUT " + path() + "/override?status=" + status;
             }
-        }
+        };
     }
 
     InstanceWriter.Kind clientOf(Step registration) {

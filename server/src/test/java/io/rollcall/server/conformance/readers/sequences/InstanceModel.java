@@ -3,6 +3,7 @@ package io.rollcall.server.conformance.readers.sequences;
 import io.rollcall.server.conformance.readers.clients.Claim;
 import io.rollcall.server.conformance.readers.clients.InstanceWriter;
 import io.rollcall.server.conformance.readers.crashes.HomeModel;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -98,7 +99,7 @@ final class InstanceModel implements InstanceWriter.Listener {
         if (!isListed() || !unlisted().isAhead(now())) {
             answers.add(Answer.ABSENT);
         }
-        return answers;
+        return Collections.unmodifiableSet(answers);
     }
 
     /** Whether the model would have a definite answer again after {@link #cleared}. */

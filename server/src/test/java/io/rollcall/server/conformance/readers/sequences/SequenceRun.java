@@ -256,7 +256,7 @@ final class SequenceRun implements Run {
 
     private void restartAll(Step step) {
         List<VirtualNode> order = new ArrayList<>(cluster.members());
-        order.sort(Comparator.comparing(node -> step.text("order", "abc").indexOf(node.toString())));
+        order.sort(Comparator.comparingInt(node -> step.text("order", "abc").indexOf(node.toString())));
         end(order.stream().filter(VirtualNode::isRunning).toList(), step.has("kill"));
         Stop first = Objects.requireNonNullElse(stop, new Stop(order.get(0), cluster.second(), false));
         boolean isFirstOutdated = first.node.equals(order.get(0)) && (stop != null || step.has("new-disk"));

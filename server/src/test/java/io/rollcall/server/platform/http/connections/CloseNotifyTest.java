@@ -78,7 +78,6 @@ class CloseNotifyTest {
     }
 
     @Tag("system")
-    @Tag("each-jdk")
     @Test
     void close_notify_follows_an_answer_that_has_waited_for_its_client() throws Exception {
         String large = "x".repeat(300_000);

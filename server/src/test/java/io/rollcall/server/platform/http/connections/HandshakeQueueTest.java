@@ -37,7 +37,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** TLS handshakes on one thread, which a test can keep busy. */
 @Tag("system")
-@Tag("each-jdk")
 class HandshakeQueueTest {
     private static final byte[] REQUEST = HttpConnection.get("/");
 

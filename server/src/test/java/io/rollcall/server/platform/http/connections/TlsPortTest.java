@@ -291,7 +291,6 @@ class TlsPortTest {
     }
 
     @Tag("system")
-    @Tag("each-jdk")
     @Test
     void half_a_handshake_is_cut_in_time_even_if_a_byte_arrives_now_and_then() throws Exception {
         Duration firstByte = Duration.ofMillis(500);

@@ -122,7 +122,6 @@ class CertificateLoginTest {
     }
 
     @Tag("system")
-    @Tag("each-jdk")
     @ParameterizedTest
     @CsvSource({"time, 401, expired at", "CA, 401, tls.client-trusted-file", "line, 403, no line"})
     void the_end_of_a_login_reaches_connections_watches_and_resumed_sessions(String what, int status, String cause)
@@ -154,7 +153,6 @@ class CertificateLoginTest {
     }
 
     @Tag("system")
-    @Tag("each-jdk")
     @Test
     void a_client_that_called_before_its_ca_was_trusted_logs_in_afterwards() throws Exception {
         TestIdentity alice = proofs.nodes.issue("alice");
@@ -173,7 +171,6 @@ class CertificateLoginTest {
     }
 
     @Tag("system")
-    @Tag("each-jdk")
     @Test
     void an_operator_of_one_namespace_sees_no_authors_or_callers_in_another() throws Exception {
         SSLContext alice = proofs.tls(proofs.workloads.issue("alice"));
@@ -198,7 +195,6 @@ class CertificateLoginTest {
     }
 
     @Tag("system")
-    @Tag("each-jdk")
     @Test
     void a_line_with_an_unknown_source_matches_no_caller_and_blocks_no_removal() throws Exception {
         proofs.access.add("ops", "admin").when("typo", "read", "ssso:sub=x").remove("hosts");

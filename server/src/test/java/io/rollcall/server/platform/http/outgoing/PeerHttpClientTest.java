@@ -115,7 +115,7 @@ class PeerHttpClientTest {
     @Test
     void a_process_that_ends_before_it_answers_cuts_the_request() throws IOException {
         try (ServerSocket ending = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            var unused = executor.submit(() -> {
+            var _ = executor.submit(() -> {
                 ending.accept().close();
                 return null;
             });

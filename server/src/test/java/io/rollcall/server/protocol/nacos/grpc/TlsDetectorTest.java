@@ -25,7 +25,7 @@ class TlsDetectorTest {
     void a_connection_that_closes_before_its_handshake_frees_also_the_writes_that_follow_a_failed_one() {
         ByteBuf settings = Unpooled.buffer(1);
         ByteBuf goAway = Unpooled.buffer(1);
-        var unused = channel.write(settings).addListener(failed -> {
+        var _ = channel.write(settings).addListener(failed -> {
             var unusedToo = channel.write(goAway);
         });
 

@@ -7,33 +7,22 @@ import io.rollcall.testkit.Eventually;
 import io.rollcall.testkit.LongRun;
 import io.rollcall.testkit.Needs;
 import io.rollcall.testkit.TestProcess;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Helidon's own Eureka registration, which needs a newer JDK than the build. */
+/** Helidon's own Eureka registration. */
 @Tag("system")
 @LongRun
 class HelidonIT {
     private static final Path FIXTURES = Path.of("src/test/resources/fixtures/helidon");
     private static final String INSTANCE = "/eureka/apps/SHOP/shop-1";
-
-    /** Finds the same JDK as .ci/run. */
-    private static String newerJava() {
-        File[] installed = Objects.requireNonNullElse(
-                new File("/usr/lib/jvm").listFiles((folder, name) -> name.contains("-25-")), new File[0]);
-        String home = System.getenv().getOrDefault("JAVA25_HOME", installed.length > 0 ? installed[0].getPath() : "");
-        Needs.that(!home.isEmpty(), "no JDK 25 was found. Name one with JAVA25_HOME");
-        return Path.of(home, "bin", "java").toString();
-    }
 
     private static String libraries(Path folder) throws IOException {
         Path file = folder.resolve("classpath");
@@ -52,7 +41,7 @@ class HelidonIT {
     void a_service_returns_after_a_starting_node_has_refused_its_renewals(@TempDir Path folder) throws IOException {
         try (ProcessCluster cluster = new ProcessCluster(folder)) {
             ProcessBuilder program = new ProcessBuilder(
-                    newerJava(),
+                    TestProcess.javaHome("java"),
                     "--class-path=" + libraries(folder),
                     "-Dserver.host=127.0.0.1",
                     "-Dserver.features.eureka.client.base-uri=" + cluster.a.url() + "/eureka",
