@@ -18,8 +18,7 @@ import java.util.Arrays;
 
 /** The command line of the benchmarks. */
 public final class Benchmarks {
-    private static final String USAGE =
-            """
+    private static final String USAGE = """
             usage: java -jar benchmarks.jar COMMAND
               clients                            clients that follow some applications, beside Netflix's
               compare [--quick]                  beside a Spring Cloud Eureka server

@@ -52,12 +52,11 @@ public record Fleet(int applications, int size, Shape shape) {
     }
 
     public static Fleet of(int instances, Shape shape) {
-        int applications =
-                switch (shape) {
-                    case USUAL, DUBBO -> instances % 100 == 0 ? instances / 100 : 1;
-                    case TINY -> instances - instances / 3;
-                    case HUGE -> 1;
-                };
+        int applications = switch (shape) {
+            case USUAL, DUBBO -> instances % 100 == 0 ? instances / 100 : 1;
+            case TINY -> instances - instances / 3;
+            case HUGE -> 1;
+        };
         return new Fleet(applications, instances, shape);
     }
 

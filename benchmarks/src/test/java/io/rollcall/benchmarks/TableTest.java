@@ -16,9 +16,7 @@ class TableTest {
         Table table = new Table("writes", List.of("side", "writes/s", "ms", "ratio", "errors"));
         table.row("ours", 1234.56, 12.345, 0.987, 0);
 
-        assertThat(table.text())
-                .isEqualTo(
-                        """
+        assertThat(table.text()).isEqualTo("""
                         | side | writes/s | ms | ratio | errors |
                         | --- | --- | --- | --- | --- |
                         | ours | 1235 | 12.3 | 0.99 | 0 |

@@ -142,9 +142,11 @@ public final class Directory {
 
     /** @param known caches the origins of each application, which has several if the registry joins sources */
     private boolean hasOnlyOtherOrigins(Instance missing, Map<String, Set<String>> known) {
-        Set<String> origins = known.computeIfAbsent(missing.app(), app -> instances.of(app).values().stream()
-                .map(listed -> origin(listed.instance()))
-                .collect(Collectors.toSet()));
+        Set<String> origins = known.computeIfAbsent(
+                missing.app(),
+                app -> instances.of(app).values().stream()
+                        .map(listed -> origin(listed.instance()))
+                        .collect(Collectors.toSet()));
         return !origins.isEmpty() && !origins.contains(origin(missing));
     }
 

@@ -90,7 +90,8 @@ final class GracefulStop {
             CompletableFuture<Drained> drained = registrar.drain(wait, pollInterval);
             return own.stopRenewing().thenCompose(stopped -> drained);
         }
-        return registrar.leave(wait, pollInterval).thenCompose(result -> own.deregister()
-                .thenApply(cancelled -> result));
+        return registrar
+                .leave(wait, pollInterval)
+                .thenCompose(result -> own.deregister().thenApply(cancelled -> result));
     }
 }

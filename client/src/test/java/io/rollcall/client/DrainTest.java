@@ -24,8 +24,9 @@ class DrainTest {
     private static ClientRig rig(String... hosts) {
         ClientSettings.Builder settings = ClientSettings.builder().instance(OWN).withoutLookUp();
         List.of(hosts).forEach(host -> settings.server("http://" + host + "/eureka/"));
-        return new ClientRig(settings, servers -> List.of(hosts)
-                .forEach(host -> answers(servers, host, new RegistryReply.Unknown())));
+        return new ClientRig(
+                settings,
+                servers -> List.of(hosts).forEach(host -> answers(servers, host, new RegistryReply.Unknown())));
     }
 
     private static void answers(ScriptedServers servers, String host, RegistryReply toDrain) {
@@ -55,8 +56,9 @@ class DrainTest {
         rig.advance(Duration.ofSeconds(30));
         assertThat(rig.servers.takeRequests())
                 .singleElement()
-                .isInstanceOfSatisfying(RegistryRequest.Renew.class, renew -> assertThat(renew.status())
-                        .isEqualTo(InstanceStatus.OUT_OF_SERVICE));
+                .isInstanceOfSatisfying(
+                        RegistryRequest.Renew.class,
+                        renew -> assertThat(renew.status()).isEqualTo(InstanceStatus.OUT_OF_SERVICE));
     }
 
     @Test
@@ -120,8 +122,9 @@ class DrainTest {
         rig.advance(Duration.ofSeconds(30));
         assertThat(rig.servers.takeRequests())
                 .singleElement()
-                .isInstanceOfSatisfying(RegistryRequest.Renew.class, renew -> assertThat(renew.status())
-                        .isEqualTo(InstanceStatus.UP));
+                .isInstanceOfSatisfying(
+                        RegistryRequest.Renew.class,
+                        renew -> assertThat(renew.status()).isEqualTo(InstanceStatus.UP));
     }
 
     @Test

@@ -40,9 +40,9 @@ class FollowTest {
 
     /** Starts a client that has one instance of ORDERS from a registry of 100. */
     private static ClientRig watching(ClientSettings.Builder settings) {
-        ClientRig rig =
-                new ClientRig(settings.server("http://a/eureka/,http://b/eureka/"), servers -> Stream.of("a", "b")
-                        .forEach(host -> servers.answerWatches(host, new WatchSignal.Opened())));
+        ClientRig rig = new ClientRig(
+                settings.server("http://a/eureka/,http://b/eureka/"),
+                servers -> Stream.of("a", "b").forEach(host -> servers.answerWatches(host, new WatchSignal.Opened())));
         snapshot(rig, 100, ORDER);
         return rig;
     }

@@ -101,8 +101,9 @@ class LookUpTest {
         ClientRig rig =
                 ClientRig.listing(up("ORDERS", "o-1"), up("ORDERS", "o-2"), up("ORDERS", "o-3"), up("ORDERS", "o-4"));
 
-        assertThat(chosen(rig, 4_000).values()).hasSize(4).allSatisfy(count -> assertThat(count)
-                .isBetween(880, 1_120));
+        assertThat(chosen(rig, 4_000).values())
+                .hasSize(4)
+                .allSatisfy(count -> assertThat(count).isBetween(880, 1_120));
     }
 
     @Test

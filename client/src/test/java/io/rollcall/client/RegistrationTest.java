@@ -179,10 +179,12 @@ class RegistrationTest {
         List<RegistryRequest.Register> sent = rig.servers.takeRequests().stream()
                 .map(RegistryRequest.Register.class::cast)
                 .toList();
-        assertThat(sent).hasSize(2).allSatisfy(each -> assertThat(each.process())
-                .isPositive()
-                .isEqualTo(sent.get(0).process())
-                .isLessThan(each.instance().lastDirtyTimestamp()));
+        assertThat(sent)
+                .hasSize(2)
+                .allSatisfy(each -> assertThat(each.process())
+                        .isPositive()
+                        .isEqualTo(sent.get(0).process())
+                        .isLessThan(each.instance().lastDirtyTimestamp()));
     }
 
     @Test

@@ -67,8 +67,11 @@ class TlsServersTest {
         try (HttpRig rig = new HttpRig(settings(server).instance(up("SHOP", "shop-1")))) {
             assertThat(rig.client.choose("ORDERS")).isPresent();
             rig.advance(Duration.ofSeconds(30));
-            Eventually.until("all kinds of requests", () -> paths(server)
-                    .containsAll(List.of("/eureka/apps", "/eureka/apps/SHOP", "/eureka/apps/delta", "/api/v1/watch")));
+            Eventually.until(
+                    "all kinds of requests",
+                    () -> paths(server)
+                            .containsAll(List.of(
+                                    "/eureka/apps", "/eureka/apps/SHOP", "/eureka/apps/delta", "/api/v1/watch")));
         }
         assertThat(paths(server)).contains("/eureka/apps/SHOP/shop-1");
         assertThat(server.findAll(anyRequestedFor(anyUrl())))

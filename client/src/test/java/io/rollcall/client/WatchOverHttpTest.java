@@ -189,8 +189,9 @@ class WatchOverHttpTest {
         assertThat(next(signals)).isEqualTo(new WatchSignal.Beat());
         assertThat(next(signals)).isEqualTo(new WatchSignal.Bye("full"));
         assertThat(next(signals))
-                .isInstanceOfSatisfying(WatchSignal.Changes.class, changes -> assertThat(changes.token())
-                        .isEqualTo("t2"));
+                .isInstanceOfSatisfying(
+                        WatchSignal.Changes.class,
+                        changes -> assertThat(changes.token()).isEqualTo("t2"));
         assertThat(next(signals)).isInstanceOf(WatchSignal.Broken.class);
         assertThat(signals).isEmpty();
     }
@@ -261,8 +262,7 @@ class WatchOverHttpTest {
 
     @Test
     void a_drain_uses_the_native_api() throws Exception {
-        String drained =
-                """
+        String drained = """
                 {"complete":true,"watchers":7,"behind":0,"pollers":1,"slowestPollMillis":30000,"nodes":[
                  {"name":"a","state":"TOLD","watchers":3,"behind":0,"pollers":1},
                  {"name":"b","state":"TOLD","watchers":4,"behind":0,"pollers":0}]}""";

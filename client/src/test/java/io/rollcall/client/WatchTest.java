@@ -473,8 +473,9 @@ class WatchTest {
         rig.advance(Duration.ofMinutes(11));
         rig.servers.takeWatches();
         rig.advance(Duration.ofMinutes(1));
-        assertThat(rig.servers.takeWatches()).isNotEmpty().allSatisfy(each -> assertThat(each.since)
-                .isNull());
+        assertThat(rig.servers.takeWatches())
+                .isNotEmpty()
+                .allSatisfy(each -> assertThat(each.since).isNull());
     }
 
     @Test

@@ -41,8 +41,9 @@ class PublishedModulesTest {
 
     @Test
     void each_library_is_published() throws IOException {
-        assertThat(modules()).hasSizeGreaterThan(3).allSatisfy(pom -> assertThat(text(pom))
-                .contains("<maven.deploy.skip>false</maven.deploy.skip>"));
+        assertThat(modules())
+                .hasSizeGreaterThan(3)
+                .allSatisfy(pom -> assertThat(text(pom)).contains("<maven.deploy.skip>false</maven.deploy.skip>"));
     }
 
     @Test

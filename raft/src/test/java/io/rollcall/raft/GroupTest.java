@@ -163,8 +163,10 @@ class GroupTest {
         stores.startAll();
         Committed next = eventually(stores.follower(), register("next"));
         stores.all().forEach(store -> awaitSeq(store, next.seq()));
-        assertThat(stores.all()).allSatisfy(store -> assertThat(store.copy().entries())
-                .containsExactlyInAnyOrderElementsOf(stores.leader().copy().entries()));
+        assertThat(stores.all())
+                .allSatisfy(store -> assertThat(store.copy().entries())
+                        .containsExactlyInAnyOrderElementsOf(
+                                stores.leader().copy().entries()));
     }
 
     /** Sends the batch with a new call id, so that the leader takes it for a new request. */
@@ -484,7 +486,8 @@ class GroupTest {
 
     private void assertRefused(Member member, String... words) {
         stores.atLeader(leader -> assertThat(leader.add(member).join())
-                .isInstanceOfSatisfying(MembershipResult.Refused.class, refused -> assertThat(refused.why())
-                        .contains(words)));
+                .isInstanceOfSatisfying(
+                        MembershipResult.Refused.class,
+                        refused -> assertThat(refused.why()).contains(words)));
     }
 }

@@ -48,10 +48,12 @@ class LogLinesTest {
                 .isEqualTo("it is still starting");
         try (Stores stores = new Stores(directory, 3)) {
             RaftStore alone = stores.start("n0");
-            Eventually.until("it says whom it waits for", () -> alone.status()
-                    .why()
-                    .endsWith("only 1 of 3 can be reached: n1 (cannot connect: does it run?),"
-                            + " n2 (cannot connect: does it run?)"));
+            Eventually.until(
+                    "it says whom it waits for",
+                    () -> alone.status()
+                            .why()
+                            .endsWith("only 1 of 3 can be reached: n1 (cannot connect: does it run?),"
+                                    + " n2 (cannot connect: does it run?)"));
         }
     }
 }

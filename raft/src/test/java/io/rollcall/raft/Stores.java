@@ -186,9 +186,11 @@ public final class Stores implements AutoCloseable {
      */
     public Stores startAll() {
         members.forEach(member -> start(member.id()));
-        Eventually.until("all members run with a log entry", () -> running.values().stream()
-                .map(RaftStore::status)
-                .allMatch(status -> status.state() == State.RUNNING && status.appliedIndex() >= 0));
+        Eventually.until(
+                "all members run with a log entry",
+                () -> running.values().stream()
+                        .map(RaftStore::status)
+                        .allMatch(status -> status.state() == State.RUNNING && status.appliedIndex() >= 0));
         return this;
     }
 

@@ -343,8 +343,12 @@ final class ArchitectureRules {
     }
 
     private static DescribedPredicate<JavaAccess<?>> callWithout(String parameter, String owner, String method) {
-        return call(owner + "." + method + " without a " + parameter, owner, method, parameters -> parameters.stream()
-                .noneMatch(type -> type.getName().equals(parameter)));
+        return call(
+                owner + "." + method + " without a " + parameter,
+                owner,
+                method,
+                parameters ->
+                        parameters.stream().noneMatch(type -> type.getName().equals(parameter)));
     }
 
     /** A call, or a reference as in {@code System::nanoTime}. */

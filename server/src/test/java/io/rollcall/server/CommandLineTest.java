@@ -110,8 +110,7 @@ class CommandLineTest {
                 data-dir: %s
                 access.file: %s
                 raft.members: a@127.0.0.1:%d,b@127.0.0.1:%d
-                """
-                        .formatted(folder, access, Ports.free(), Ports.free()),
+                """.formatted(folder, access, Ports.free(), Ports.free()),
                 "through the Raft port, without credentials");
     }
 

@@ -24,7 +24,10 @@ public record ClientsSettings(
         @Default("30") int warmUp,
         @Default("4") int seconds,
         @Default("server/target/rollcall.jar") Path server,
-        @Default("server/reference/target/spring-eureka.classpath") Path reference,
+
+        @Default("server/reference/target/spring-eureka.classpath")
+        Path reference,
+
         @Default("benchmarks/results") Path out) {
     enum Part {
         HEAP,

@@ -20,12 +20,11 @@ public final class RollcallProgram {
         String[] applications = arguments[1].split(",", -1);
         ClientProbe.measure(applications, () -> {
             ClientSettings.Builder builder = ClientSettings.builder().server(arguments[0]);
-            ClientSettings.Builder settings =
-                    switch (Follows.valueOf(arguments[2])) {
-                        case NAMED -> builder.applications(applications);
-                        case ON_DEMAND -> builder.onDemand(ClientHeap.TIMEOUT);
-                        case EVERYTHING -> builder;
-                    };
+            ClientSettings.Builder settings = switch (Follows.valueOf(arguments[2])) {
+                case NAMED -> builder.applications(applications);
+                case ON_DEMAND -> builder.onDemand(ClientHeap.TIMEOUT);
+                case EVERYTHING -> builder;
+            };
             RegistryClient client = RegistryClient.start(settings.build());
             client.awaitReady(ClientHeap.TIMEOUT);
             return name -> client.application(name).size();

@@ -22,7 +22,10 @@ public record CompareSettings(
         @Default("5") int rounds,
         @Default("8") int connections,
         @Default("server/target/rollcall.jar") Path server,
-        @Default("server/reference/current/target/spring-eureka.classpath") Path reference,
+
+        @Default("server/reference/current/target/spring-eureka.classpath")
+        Path reference,
+
         @Default("benchmarks/results") Path out,
         @Default(value = "-Xmx1g", separator = " ") List<String> jvm) {
     enum Part {

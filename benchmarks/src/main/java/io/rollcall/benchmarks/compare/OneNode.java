@@ -138,9 +138,11 @@ final class OneNode implements AutoCloseable {
     /** @param requests one supplier for each side, which continues in the next window where it stopped */
     private void closed(List<Row> rows, PerSide<Server> servers, PerSide<Supplier<LoadRequest>> requests)
             throws IOException, InterruptedException {
-        measure(rows, (side, round) -> Pressure.closed(
-                        servers.of(side), settings.connections(), requests.of(side), settings.window())
-                .figures());
+        measure(
+                rows,
+                (side, round) -> Pressure.closed(
+                                servers.of(side), settings.connections(), requests.of(side), settings.window())
+                        .figures());
     }
 
     private static PerSide<Supplier<LoadRequest>> each(LoadRequest... requests) {

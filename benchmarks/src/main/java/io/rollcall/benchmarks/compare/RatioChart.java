@@ -65,9 +65,7 @@ final class RatioChart {
     }
 
     private static String head(int height, String title) {
-        return String.format(
-                Locale.ROOT,
-                """
+        return String.format(Locale.ROOT, """
                 <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 %1$d %2$d" width="%1$d" height="%2$d" role="img">
                 <title>%3$s</title>
                 <style>
@@ -87,10 +85,7 @@ final class RatioChart {
                 <rect class="back" width="%1$d" height="%2$d"/>
                 <text class="title" x="16" y="26">%3$s</text>
                 <text class="note" x="16" y="45">how many times better Rollcall is than Spring Cloud Eureka, medians</text>
-                """,
-                WIDTH,
-                height,
-                escape(title));
+                """, WIDTH, height, escape(title));
     }
 
     private static String escape(String text) {

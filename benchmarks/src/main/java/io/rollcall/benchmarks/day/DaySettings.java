@@ -25,6 +25,9 @@ public record DaySettings(
         @Default(value = "-Xmx256m", separator = " ") List<String> eurekaJvm,
         @Default("server/target/rollcall.jar") Path server,
         @Default("before.jar") Path before,
-        @Default("server/reference/current/target/spring-eureka.classpath") Path reference,
+
+        @Default("server/reference/current/target/spring-eureka.classpath")
+        Path reference,
+
         @Default("benchmarks/results") Path out)
         implements Run.Settings {}

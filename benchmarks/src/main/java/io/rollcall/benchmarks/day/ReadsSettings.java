@@ -15,7 +15,10 @@ import java.util.List;
  */
 public record ReadsSettings(
         @Default("rollcall,eureka") List<String> sides,
-        @Default("json-delta,json-list,virtual-address,xml-delta,xml-list,application") List<String> only,
+
+        @Default("json-delta,json-list,virtual-address,xml-delta,xml-list,application")
+        List<String> only,
+
         @Default("5000") int instances,
         @Default("usual") Fleet.Shape shape,
         @Default("" + Run.DEFAULT_RETENTION) int retention,
@@ -27,6 +30,9 @@ public record ReadsSettings(
         @Default(value = "-Xmx1g", separator = " ") List<String> eurekaJvm,
         @Default("server/target/rollcall.jar") Path server,
         @Default("before.jar") Path before,
-        @Default("server/reference/current/target/spring-eureka.classpath") Path reference,
+
+        @Default("server/reference/current/target/spring-eureka.classpath")
+        Path reference,
+
         @Default("benchmarks/results") Path out)
         implements Run.Settings {}

@@ -29,7 +29,10 @@ public record RolloutSettings(
         @Default(value = "-Xmx1g", separator = " ") List<String> eurekaJvm,
         @Default("server/target/rollcall.jar") Path server,
         @Default("before.jar") Path before,
-        @Default("server/reference/current/target/spring-eureka.classpath") Path reference,
+
+        @Default("server/reference/current/target/spring-eureka.classpath")
+        Path reference,
+
         @Default("benchmarks/results") Path out)
         implements Run.Settings {
     /** The state of the nodes when the rollout begins. */

@@ -105,8 +105,9 @@ public final class FootprintCommand {
         row("one node is ready, s", side -> startAndStop(side.product, 1, folder));
         List<List<Double>> seconds =
                 Turns.measure(sides, STARTS, (side, round) -> startAndStop(side.product, NODES, folder));
-        row("three nodes are ready, s", side -> Spread.of(seconds.get(sides.indexOf(side)))
-                .median());
+        row(
+                "three nodes are ready, s",
+                side -> Spread.of(seconds.get(sides.indexOf(side))).median());
         theirs.start(folder);
         ours.start(folder);
     }

@@ -9,8 +9,7 @@ import java.util.stream.IntStream;
 /** Writes lists with the fields that Kubernetes 1.34 sends for Services, and for the slices of its controller. */
 @SuppressWarnings("InlineFormatString") // the templates are longer than the methods
 final class SampleLists {
-    private static final String SERVICE =
-            """
+    private static final String SERVICE = """
             {"metadata":{"name":"%1$s","namespace":"shop","uid":"%2$s","resourceVersion":"244",
             "creationTimestamp":"2026-01-01T00:00:00Z","labels":{"rollcall":"true"},"managedFields":[{
             "manager":"kubectl-create","operation":"Update","apiVersion":"v1","time":"2026-01-01T00:00:00Z",
@@ -21,8 +20,7 @@ final class SampleLists {
             "clusterIP":"None","clusterIPs":["None"],"type":"ClusterIP","sessionAffinity":"None","ipFamilies":["IPv4"],
             "ipFamilyPolicy":"SingleStack","internalTrafficPolicy":"Cluster"},"status":{"loadBalancer":{}}}""";
 
-    private static final String SLICE =
-            """
+    private static final String SLICE = """
             {"metadata":{"name":"%1$s-b88hp","generateName":"%1$s-","namespace":"shop","uid":"%2$s",
             "resourceVersion":"304","generation":4,"creationTimestamp":"2026-01-01T00:00:00Z","labels":{
             "endpointslice.kubernetes.io/managed-by":"endpointslice-controller.k8s.io",
@@ -35,8 +33,7 @@ final class SampleLists {
             "f:ownerReferences":{".":{},"k:{\\"uid\\":\\"%2$s\\"}":{}}},"f:ports":{}}}]},
             "addressType":"IPv4","endpoints":[%3$s],"ports":[{"name":"","protocol":"TCP","port":80}]}""";
 
-    private static final String ENDPOINT =
-            """
+    private static final String ENDPOINT = """
             {"addresses":["10.%d.%d.%d"],"conditions":{"ready":true,"serving":true,"terminating":false},
             "targetRef":{"kind":"Pod","namespace":"shop","name":"%s","uid":"%s"},"nodeName":"worker","zone":"east"}""";
 

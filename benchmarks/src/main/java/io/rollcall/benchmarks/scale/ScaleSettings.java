@@ -12,7 +12,10 @@ import java.util.List;
 public record ScaleSettings(
         @Default("instances,states") List<Part> only,
         @Default("1000,10000,100000,1000000") List<Integer> instances,
-        @Default("normal,held,remembered,failed-over,joined") List<FleetNode.State> states,
+
+        @Default("normal,held,remembered,failed-over,joined")
+        List<FleetNode.State> states,
+
         @Default("10000") int fleet,
         @Default("60") int rest,
         @Default("5") int rounds,

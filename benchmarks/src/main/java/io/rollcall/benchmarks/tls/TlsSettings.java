@@ -22,5 +22,8 @@ public record TlsSettings(
         @Default(value = "-Xmx768m", separator = " ") List<String> jvm,
         @Default("server/target/rollcall.jar") Path server,
         @Default("consul") String consul,
-        @Default("server/reference/current/target/spring-eureka.classpath") Path reference,
+
+        @Default("server/reference/current/target/spring-eureka.classpath")
+        Path reference,
+
         @Default("benchmarks/results") Path out) {}

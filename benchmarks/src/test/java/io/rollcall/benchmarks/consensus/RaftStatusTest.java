@@ -14,8 +14,7 @@ class RaftStatusTest {
 
     @Test
     void values_are_found_by_their_paths_and_lists_are_skipped() throws IOException {
-        RaftStatus status = read(
-                """
+        RaftStatus status = read("""
                 {"role":"LEADER","leader":"b","term":7,"members":[{"name":"a","port":1}],
                  "disk":{"usableBytes":12,"nearlyFull":false},"counts":{"batches":3},"seq":9,"why":null}
                 """);

@@ -75,8 +75,9 @@ class LoadTest {
 
         try (Load load = new Load(port, 1, () -> get("read")).timeout(PATIENCE)) {
             assertThatThrownBy(() -> load.some(1))
-                    .isInstanceOfSatisfying(UnexpectedAnswerException.class, wrong -> assertThat(wrong.status())
-                            .isEqualTo(503))
+                    .isInstanceOfSatisfying(
+                            UnexpectedAnswerException.class,
+                            wrong -> assertThat(wrong.status()).isEqualTo(503))
                     .hasMessageContainingAll("read", "503");
         }
     }

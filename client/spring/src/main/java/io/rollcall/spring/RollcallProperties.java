@@ -266,7 +266,10 @@ public record RollcallProperties(
      * @param secureHealth URL of the health check with TLS; by default health, if that has TLS
      */
     public record Pages(
-            @Nullable String home, @Nullable String status, @Nullable String health, @Nullable String secureHealth) {}
+            @Nullable String home,
+            @Nullable String status,
+            @Nullable String health,
+            @Nullable String secureHealth) {}
 
     /**
      * Whether the health of the application decides its status.
@@ -274,7 +277,9 @@ public record RollcallProperties(
      * @param enabled whether the instance is DOWN while the actuator's health is not UP
      * @param interval interval between health checks
      */
-    public record HealthCheck(@DefaultValue("false") boolean enabled, @DefaultValue("30s") Duration interval) {
+    public record HealthCheck(
+            @DefaultValue("false") boolean enabled,
+            @DefaultValue("30s") Duration interval) {
         public HealthCheck {
             if (interval.isNegative() || interval.isZero()) {
                 throw new IllegalArgumentException("interval " + interval + " is not more than zero");
@@ -288,7 +293,9 @@ public record RollcallProperties(
      * @param drainTimeout longest wait at shutdown for callers that watch the registry; zero does not wait
      * @param waitForPollers longest wait at shutdown for callers that poll or cache
      */
-    public record Stop(@DefaultValue("10s") Duration drainTimeout, @DefaultValue("0s") Duration waitForPollers) {}
+    public record Stop(
+            @DefaultValue("10s") Duration drainTimeout,
+            @DefaultValue("0s") Duration waitForPollers) {}
 
     /** Returns a copy whose URLs have no name and no secret. */
     RollcallProperties withoutSecrets() {

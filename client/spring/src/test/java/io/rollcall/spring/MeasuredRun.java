@@ -123,8 +123,9 @@ final class MeasuredRun implements AutoCloseable {
                 OffsetDateTime.parse(orders.awaitLine(FIRST_CALL, PATIENCE).group(1));
         // The instance may be called before this test knows of the registration.
         Duration wait = Duration.between(Objects.requireNonNull(upSince.get(port)), firstCall.toInstant());
-        await("an answer from port " + port, () -> calls.since(start).stream()
-                .anyMatch(call -> call.answer().endsWith("from port " + port)));
+        await(
+                "an answer from port " + port,
+                () -> calls.since(start).stream().anyMatch(call -> call.answer().endsWith("from port " + port)));
         outcomes.add(outcome(event, Math.max(0, wait.toMillis()), start, calls));
         return orders;
     }

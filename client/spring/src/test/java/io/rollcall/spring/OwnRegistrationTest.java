@@ -46,10 +46,7 @@ class OwnRegistrationTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             /shop | spring.mvc.servlet.path=/api/                           | http://h:8080/shop/api/actuator/health
                   | spring.webflux.base-path=flux/                          | http://h:8080/flux/actuator/health
             /shop | management.endpoints.web.base-path=/                    | http://h:8080/shop/health

@@ -24,8 +24,7 @@ import org.springframework.mock.env.MockEnvironment;
 class SpringBootPageTest {
     private static final Path PAGE = Path.of("..", "..", "docs", "spring-boot.md");
 
-    private static final String HEAD =
-            """
+    private static final String HEAD = """
             | Property | Default | Meaning |
             |---|---|---|
             """;

@@ -11,7 +11,11 @@ import org.jspecify.annotations.Nullable;
  * @param appGroupName upper-case name of a group of applications
  * @param asgName name of the auto-scaling group
  */
-public record Labels(@Nullable String sid, int countryId, @Nullable String appGroupName, @Nullable String asgName) {
+public record Labels(
+        @Nullable String sid,
+        int countryId,
+        @Nullable String appGroupName,
+        @Nullable String asgName) {
     public static final Labels NONE = new Labels(null, 1, null, null);
 
     public Labels {

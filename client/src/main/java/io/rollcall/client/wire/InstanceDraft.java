@@ -26,14 +26,12 @@ import org.jspecify.annotations.Nullable;
  * <p>Defaults are those of Eureka. Field names are those of the JSON format.
  */
 public final class InstanceDraft {
-    private static final Set<String> TEXT_FIELDS = names(
-            """
+    private static final Set<String> TEXT_FIELDS = names("""
             instanceId hostName app ipAddr status overriddenStatus overriddenstatus vipAddress secureVipAddress
             homePageUrl statusPageUrl healthCheckUrl secureHealthCheckUrl sid countryId appGroupName asgName
             isCoordinatingDiscoveryServer lastUpdatedTimestamp lastDirtyTimestamp actionType""");
 
-    private static final Set<String> LEASE_FIELDS = names(
-            """
+    private static final Set<String> LEASE_FIELDS = names("""
             renewalIntervalInSecs durationInSecs
             registrationTimestamp lastRenewalTimestamp evictionTimestamp serviceUpTimestamp""");
 

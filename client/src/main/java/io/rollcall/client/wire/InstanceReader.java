@@ -164,12 +164,11 @@ public final class InstanceReader {
             return;
         }
         for (String name = firstField(parser, field); name != null; name = Json.nextField(parser)) {
-            String text =
-                    switch (parser.currentToken()) {
-                        case VALUE_NULL -> nullText;
-                        case START_OBJECT, START_ARRAY -> nestedJson(parser);
-                        default -> parser.getText();
-                    };
+            String text = switch (parser.currentToken()) {
+                case VALUE_NULL -> nullText;
+                case START_OBJECT, START_ARRAY -> nestedJson(parser);
+                default -> parser.getText();
+            };
             // Eureka writes "@class" into empty metadata; it is not an entry.
             if (text != null && !name.equals("@class")) {
                 pairs.accept(name, text);

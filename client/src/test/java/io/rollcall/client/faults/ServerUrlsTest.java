@@ -106,10 +106,7 @@ class ServerUrlsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             401 | ''                            | it responded with 401; check the name and password
             404 | ''                            | it responded with 404; check the port and path
             503 | {"detail":"the node is full"} | it responded with 503 (the node is full)

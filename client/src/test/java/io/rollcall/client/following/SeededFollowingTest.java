@@ -96,8 +96,9 @@ class SeededFollowingTest {
                 assertThat(lookUps.values()).allMatch(CompletableFuture::isDone);
                 // Leave time for a poll to time out at two silent nodes.
                 pass(ofSeconds(150));
-                lookUps.keySet().forEach(name -> assertThat(client.application(name))
-                        .containsExactlyInAnyOrderElementsOf(whole.application(name)));
+                lookUps.keySet()
+                        .forEach(name -> assertThat(client.application(name))
+                                .containsExactlyInAnyOrderElementsOf(whole.application(name)));
                 assertThat(client.directory().size())
                         .isLessThan(whole.directory().size());
             }

@@ -14,8 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Each exported type is a promise, so a new one must be added here on purpose. */
 class ExportedTypesTest {
-    private static final String PROMISED =
-            """
+    private static final String PROMISED = """
             Backoff BalancedHttpClient Builder ClientCounts ClientSettings Directory Drained Freshness Source
             RegistrationRefusedException RegistryChange RegistryClient RegistryException RegistryUnavailableException
             ServerAddress Subscription

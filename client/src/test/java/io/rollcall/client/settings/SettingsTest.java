@@ -13,7 +13,9 @@ class SettingsTest {
     private static final Example DEFAULT = Settings.defaults(Example.class);
 
     record Example(
-            @Setting(value = "1500ms", meaning = "a duration") Duration pause,
+            @Setting(value = "1500ms", meaning = "a duration")
+            Duration pause,
+
             @Setting(value = "7", meaning = "a number") int tries,
             @Setting(value = "true", meaning = "a boolean") boolean enabled) {}
 

@@ -116,15 +116,15 @@ class IdentityFilesTest {
 
     private static void assertUnusable(Path key, Path certificates, Path named, String why) {
         assertThatThrownBy(() -> IdentityFiles.open(key, certificates))
-                .isInstanceOfSatisfying(UnusableFileException.class, failed -> assertThat(failed.file())
-                        .isEqualTo(named))
+                .isInstanceOfSatisfying(
+                        UnusableFileException.class,
+                        failed -> assertThat(failed.file()).isEqualTo(named))
                 .hasMessageStartingWith(named.toString())
                 .hasMessageContaining(why);
     }
 
     /** Made by {@code openssl ecparam -name prime256v1 -genkey}. */
-    private static final String OLD_EC_KEY =
-            """
+    private static final String OLD_EC_KEY = """
             -----BEGIN EC PARAMETERS-----
             BggqhkjOPQMBBw==
             -----END EC PARAMETERS-----

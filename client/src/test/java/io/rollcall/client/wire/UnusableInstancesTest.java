@@ -40,9 +40,11 @@ class UnusableInstancesTest {
                 "{\"instanceId\":\"bad\"}")) {
             assertThat(read(with(bad)).applications())
                     .as(bad)
-                    .extracting(Application::name, application -> application.instances().stream()
-                            .map(shown -> shown.key().id())
-                            .toList())
+                    .extracting(
+                            Application::name,
+                            application -> application.instances().stream()
+                                    .map(shown -> shown.key().id())
+                                    .toList())
                     .containsExactly(
                             org.assertj.core.groups.Tuple.tuple("A", List.of("good", "after")),
                             org.assertj.core.groups.Tuple.tuple("B", List.of("good")));

@@ -10,4 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param after null if the entry was removed
  * @param released the removed entry, if it was removed so that the instance can become ephemeral
  */
-public record Applied(long seq, InstanceKey key, @Nullable PersistentEntry after, @Nullable PersistentEntry released) {}
+public record Applied(
+        long seq,
+        InstanceKey key,
+        @Nullable PersistentEntry after,
+        @Nullable PersistentEntry released) {}

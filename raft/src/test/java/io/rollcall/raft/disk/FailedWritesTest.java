@@ -55,8 +55,9 @@ class FailedWritesTest {
         long term = store.status().term();
         Files.writeString(vote, "");
 
-        Eventually.until("it has voted for itself in the terms that it knew", () -> Files.readString(vote)
-                .contains("term="));
+        Eventually.until(
+                "it has voted for itself in the terms that it knew",
+                () -> Files.readString(vote).contains("term="));
         assertThat(Files.readString(vote))
                 .contains("votedFor=" + store.status().self() + "\n")
                 .containsPattern("term=[0-9]+");
@@ -75,8 +76,9 @@ class FailedWritesTest {
         Engine before = store.engine().orElseThrow();
         before.machine().notifyLogFailed(new IOException("No space left on device"), null);
 
-        StoreStatus stalled = Eventually.present("it says why", () -> Optional.of(store.status())
-                .filter(status -> status.why().contains("No space left on device")));
+        StoreStatus stalled = Eventually.present(
+                "it says why",
+                () -> Optional.of(store.status()).filter(status -> status.why().contains("No space left on device")));
         assertThat(stalled.state()).isEqualTo(State.STALLED);
         await(() -> store.status().state() == State.RUNNING && store.engine().orElseThrow() != before);
         eventually(store, register("y"));
@@ -139,9 +141,10 @@ class FailedWritesTest {
             assertThat(store.propose(register("x")))
                     .as("without waiting for an engine that cannot start")
                     .succeedsWithin(Duration.ofMinutes(1))
-                    .isInstanceOfSatisfying(ProposeResult.Refused.class, refused -> assertThat(refused.why())
-                            .startsWith(why)
-                            .contains("set data-dir to a directory"));
+                    .isInstanceOfSatisfying(
+                            ProposeResult.Refused.class,
+                            refused ->
+                                    assertThat(refused.why()).startsWith(why).contains("set data-dir to a directory"));
         }
         assertThat(store.barrier()).isCompletedWithValueMatching(ProposeResult.Refused.class::isInstance);
         assertThat(store.status().state()).isEqualTo(State.STALLED);

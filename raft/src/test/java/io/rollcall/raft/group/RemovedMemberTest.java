@@ -77,8 +77,9 @@ class RemovedMemberTest {
                 .until(() -> removed.status().state() == State.JOINING
                         && removed.status().why().equals(why));
         assertThat(propose(removed, register("refused")))
-                .isInstanceOfSatisfying(ProposeResult.NoQuorum.class, none -> assertThat(none.why())
-                        .isEqualTo(why));
+                .isInstanceOfSatisfying(
+                        ProposeResult.NoQuorum.class,
+                        none -> assertThat(none.why()).isEqualTo(why));
 
         await(() -> removed.engine().filter(Engine::isAlive).isPresent());
         stores.change(leader -> leader.add(member));
@@ -149,8 +150,9 @@ class RemovedMemberTest {
                 left.status().why().equals("no leader is known: 2 of 3 members have to run, and n0, n2 do not answer"));
         assertThat(left.status().state()).isEqualTo(State.RUNNING);
         assertThat(propose(left, register("lost")))
-                .isInstanceOfSatisfying(ProposeResult.NoQuorum.class, none -> assertThat(none.why())
-                        .contains("n0, n2 do not answer"));
+                .isInstanceOfSatisfying(
+                        ProposeResult.NoQuorum.class,
+                        none -> assertThat(none.why()).contains("n0, n2 do not answer"));
 
         stores.start("n0");
         eventually(left, register("after"));

@@ -11,7 +11,12 @@ import org.jspecify.annotations.Nullable;
  * @param expected the value that a swap expected
  */
 public record Operation(
-        long invoked, long returned, Kind kind, @Nullable String value, @Nullable String expected, Outcome outcome) {
+        long invoked,
+        long returned,
+        Kind kind,
+        @Nullable String value,
+        @Nullable String expected,
+        Outcome outcome) {
     public enum Kind {
         READ,
         WRITE,

@@ -121,8 +121,9 @@ class MemberCatchUpTest {
         try (TcpProxy damaging = new TcpProxy(stores.members().get(1).port(), damage)) {
             assertThat(leader.add(new Member("n1", "127.0.0.1", damaging.port()))
                             .join())
-                    .isInstanceOfSatisfying(MembershipResult.Refused.class, refused -> assertThat(refused.why())
-                            .contains("did not catch up"));
+                    .isInstanceOfSatisfying(
+                            MembershipResult.Refused.class,
+                            refused -> assertThat(refused.why()).contains("did not catch up"));
             assertThat(damaging.bytes(Way.THERE)).isGreaterThan(2 * 1_400_000L);
         }
     }
@@ -161,10 +162,12 @@ class MemberCatchUpTest {
         toSecond.delay(Way.THERE, SLOW);
         long began = System.nanoTime();
 
-        Eventually.until("n1 has refused the bytes", () -> rpc.link(RaftPeerId.valueOf("n1"))
-                .request(MemberCall.APPEND.kind(), new byte[200_000])
-                .handle((answer, failure) -> failure instanceof FailedRequestException)
-                .get());
+        Eventually.until(
+                "n1 has refused the bytes",
+                () -> rpc.link(RaftPeerId.valueOf("n1"))
+                        .request(MemberCall.APPEND.kind(), new byte[200_000])
+                        .handle((answer, failure) -> failure instanceof FailedRequestException)
+                        .get());
 
         assertThat(follower.group().leaderSilence()).isLessThan(Duration.ofNanos(System.nanoTime() - began));
     }
@@ -202,8 +205,9 @@ class MemberCatchUpTest {
             CompletableFuture<Throwable> refusal =
                     CompletableFuture.supplyAsync(() -> failureOfAdding(wrong), task -> new Thread(task).start());
             MemberRpc rpc = leader.engine().orElseThrow().rpc();
-            Eventually.until("the leader calls the wrong address", () -> rpc.appender(RaftPeerId.valueOf("n3"))
-                    .isPresent());
+            Eventually.until(
+                    "the leader calls the wrong address",
+                    () -> rpc.appender(RaftPeerId.valueOf("n3")).isPresent());
             assertThat(failureOfAdding(wrong)).isInstanceOf(ReconfigurationInProgressException.class);
             Eventually.until("the leader gives up", () -> {
                 leader.barrier().join();

@@ -58,9 +58,11 @@ class MemberRequestsTest {
             stores.start("n0");
             int port = stores.members().get(0).port();
             try (MemberLink link = Members.linkToStore(port, EMPTY.toBytes())) {
-                Eventually.until("its port is open", () -> link.open()
-                        .handle((opened, failure) -> failure == null)
-                        .get());
+                Eventually.until(
+                        "its port is open",
+                        () -> link.open()
+                                .handle((opened, failure) -> failure == null)
+                                .get());
 
                 assertThatThrownBy(() -> answer(link.request(77, GARBAGE)))
                         .cause()

@@ -42,10 +42,11 @@ public final class HeldKeys extends AbstractSet<InstanceKey> {
     static HeldKeys joined(List<HeldKeys> parts) {
         SortedMap<String, List<InstanceKey>> all = new TreeMap<>();
         for (HeldKeys part : parts) {
-            part.byApplication.forEach((application, keys) ->
-                    all.merge(application, keys, (some, more) -> Stream.concat(some.stream(), more.stream())
-                            .sorted()
-                            .toList()));
+            part.byApplication.forEach((application, keys) -> all.merge(
+                    application,
+                    keys,
+                    (some, more) ->
+                            Stream.concat(some.stream(), more.stream()).sorted().toList()));
         }
         return new HeldKeys(all);
     }

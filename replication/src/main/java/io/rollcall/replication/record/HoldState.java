@@ -16,7 +16,11 @@ import org.jspecify.annotations.Nullable;
  *     lacks the instance, has removed the instance
  */
 public record HoldState(
-        long number, @Nullable HoldReason reason, Port port, Conclusion conclusion, @Nullable Dot origin) {
+        long number,
+        @Nullable HoldReason reason,
+        Port port,
+        Conclusion conclusion,
+        @Nullable Dot origin) {
     public static final HoldState NONE = new HoldState(0, null, Port.UNKNOWN, Conclusion.NONE, null);
 
     static final Comparator<HoldState> ORDER =

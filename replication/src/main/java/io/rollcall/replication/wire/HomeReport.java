@@ -19,7 +19,8 @@ public record HomeReport(Vector heard, List<Stay> stays) {
      * @param least the shortest time for which the home's instances stay listed
      * @param elapsed how much of their time has passed; null while no node that remembers the home answers reads
      */
-    public record Stay(RememberedHome of, Duration least, @Nullable Duration elapsed, Hold hold) {
+    public record Stay(
+            RememberedHome of, Duration least, @Nullable Duration elapsed, Hold hold) {
         public Stay(RememberedHome of, Duration least, @Nullable Duration elapsed) {
             this(of, least, elapsed, Hold.USUAL);
         }

@@ -156,8 +156,9 @@ final class MessageWriter implements Closeable {
     }
 
     MessageWriter vector(Vector vector) throws IOException {
-        return list(vector.reached().entrySet(), (entry, same) -> node(entry.getKey())
-                .number(entry.getValue()));
+        return list(
+                vector.reached().entrySet(),
+                (entry, same) -> node(entry.getKey()).number(entry.getValue()));
     }
 
     MessageWriter retired(SortedMap<String, Long> retired) throws IOException {

@@ -21,12 +21,11 @@ public sealed interface OutboxItem {
     /** Returns empty for a kind of item that a later release has added. */
     static Optional<OutboxItem> read(MessageReader in) throws IOException {
         in.open("item");
-        Optional<OutboxItem> item =
-                switch (in.index("form of an item", Integer.MAX_VALUE)) {
-                    case Push.FORM -> Optional.of(Push.read(in));
-                    case Summary.FORM -> Optional.of(Summary.read(in));
-                    default -> Optional.empty();
-                };
+        Optional<OutboxItem> item = switch (in.index("form of an item", Integer.MAX_VALUE)) {
+            case Push.FORM -> Optional.of(Push.read(in));
+            case Summary.FORM -> Optional.of(Summary.read(in));
+            default -> Optional.empty();
+        };
         in.end("item");
         return item;
     }

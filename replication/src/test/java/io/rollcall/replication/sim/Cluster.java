@@ -92,8 +92,9 @@ public final class Cluster {
 
     /** Gives every running node the present addresses. */
     public void announceAddresses() {
-        machines.stream().filter(machine -> machine.life() != null).forEach(machine -> machine.running()
-                .peers(peersOf(machine)));
+        machines.stream()
+                .filter(machine -> machine.life() != null)
+                .forEach(machine -> machine.running().peers(peersOf(machine)));
     }
 
     /**

@@ -84,9 +84,11 @@ class PeerCodecTest {
         NodeId sender = new NodeId("a", 1);
         byte[] bytes = PeerCodec.encode(sender, 0, new PeerAnswer.Declined("no \uD83D".repeat(1_000)));
         assertThat(PeerCodec.decodeAnswer(PeerRequest.Kind.PULL, bytes).message())
-                .isInstanceOfSatisfying(PeerAnswer.Declined.class, declined -> assertThat(declined.why())
-                        .startsWith("no ?no ?")
-                        .hasSizeLessThan(600));
+                .isInstanceOfSatisfying(
+                        PeerAnswer.Declined.class,
+                        declined -> assertThat(declined.why())
+                                .startsWith("no ?no ?")
+                                .hasSizeLessThan(600));
     }
 
     @Test
@@ -106,8 +108,9 @@ class PeerCodecTest {
                 new HomeReport(Vector.EMPTY, List.of()));
         byte[] bytes = PeerCodec.encode(age.home(), 0, part);
         assertThat(PeerCodec.decodeAnswer(PeerRequest.Kind.PULL, bytes).message())
-                .isInstanceOfSatisfying(PeerAnswer.Part.class, read -> assertThat(
-                                read.homes().get(0).sinceVouched())
-                        .isEqualTo(Duration.ofNanos(Long.MAX_VALUE)));
+                .isInstanceOfSatisfying(
+                        PeerAnswer.Part.class,
+                        read -> assertThat(read.homes().get(0).sinceVouched())
+                                .isEqualTo(Duration.ofNanos(Long.MAX_VALUE)));
     }
 }

@@ -90,7 +90,8 @@ public record ClusterDocument(
     /** The setting {@code peers} or {@code eureka-peers}. */
     public record Configuration(String setBy, List<Source> entries) {}
 
-    public record Source(String entry, List<String> peers, @Nullable String failure) {}
+    public record Source(
+            String entry, List<String> peers, @Nullable String failure) {}
 
     public record Eureka(
             List<EurekaPeer> peers,
@@ -110,7 +111,12 @@ public record ClusterDocument(
 
     /** The last comparison with a Eureka server. */
     public record Comparison(
-            @Nullable Long millisAgo, int read, int learned, int copied, int offered, @Nullable String failure) {}
+            @Nullable Long millisAgo,
+            int read,
+            int learned,
+            int copied,
+            int offered,
+            @Nullable String failure) {}
 
     public record Sent(
             long batches,
@@ -121,7 +127,12 @@ public record ClusterDocument(
             Map<Integer, Long> refusedBatches,
             Map<String, Long> counters) {}
 
-    public record Received(long batches, long items, long bytes, long refusedCallers, @Nullable String lastRefusal) {}
+    public record Received(
+            long batches,
+            long items,
+            long bytes,
+            long refusedCallers,
+            @Nullable String lastRefusal) {}
 
     /**
      * The state of the access control.

@@ -40,7 +40,13 @@ public record HistoryDocument(
             String node,
             @Nullable String write,
             int times,
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String limit,
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String address,
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String host) {}
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String limit,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String address,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String host) {}
 }

@@ -37,7 +37,11 @@ public record MaintenanceRuleDocument(
      * @param problems why they may not hold; each has a cause, a semicolon, and what to do
      * @param refusal why the request's namespace can have no rules; null if it can
      */
-    public record Listing(List<Entry> rules, List<String> problems, long delaySeconds, @Nullable String refusal) {}
+    public record Listing(
+            List<Entry> rules,
+            List<String> problems,
+            long delaySeconds,
+            @Nullable String refusal) {}
 
     /**
      * A rule with its instances.

@@ -19,5 +19,7 @@ public record NamespacesDocument(List<Listed> namespaces) {
             String name,
             int applications,
             int instances,
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String digest) {}
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String digest) {}
 }

@@ -16,7 +16,10 @@ public record OverviewDocument(long version, int instances, List<Application> ap
      */
     public record Application(
             String name,
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String origin,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String origin,
+
             @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Integer> sources,
             Map<String, Integer> statuses) {}
 }

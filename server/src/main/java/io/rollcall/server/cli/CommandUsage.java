@@ -9,8 +9,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 /** The layout of a command's {@code --help}: examples, the command's own options, and then the connection options. */
 final class CommandUsage {
     /** A command shows the lines that begin with its name. A line has at most 78 characters. */
-    private static final String EXAMPLES =
-            """
+    private static final String EXAMPLES = """
             rollcall serve --port 8762 --name b
             rollcall demo --nodes 3
             rollcall init a=registry.example.org,10.0.0.5

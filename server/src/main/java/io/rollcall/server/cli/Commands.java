@@ -61,8 +61,7 @@ public final class Commands {
      * At most 24 lines of 80 columns. Commands that belong together share a line, so that there is room for all; a line
      * begins with their names, with commas between.
      */
-    private static final String OVERVIEW =
-            """
+    private static final String OVERVIEW = """
             Rollcall is a service registry for Eureka and Nacos clients. An example:
               rollcall serve --port 8762 --name b
             rollcall stands for java -jar rollcall.jar. Each command has --help.

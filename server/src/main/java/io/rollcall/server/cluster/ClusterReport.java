@@ -47,7 +47,11 @@ public record ClusterReport(
 
     /** Why a peer or a source of peers is missing, and which setting to check. It is a document of the HTTP API. */
     public record Missing(
-            String what, @Nullable String node, @Nullable String link, String why, @JsonProperty("look") String hint) {}
+            String what,
+            @Nullable String node,
+            @Nullable String link,
+            String why,
+            @JsonProperty("look") String hint) {}
 
     public static ClusterReport alone(NodeId self) {
         KnownNode only = new KnownNode(self, Optional.empty(), 0, 0, 0, 0, false);

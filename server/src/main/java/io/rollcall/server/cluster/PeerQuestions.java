@@ -79,10 +79,11 @@ public final class PeerQuestions {
             PeerQuestion<?, A> question, Map<String, Optional<PeerAnswer.Insight>> texts) {
         Map<String, A> byNode = new TreeMap<>();
         List<String> missing = new ArrayList<>();
-        new TreeMap<>(texts).forEach((node, insight) -> insight.map(PeerAnswer.Insight::answer)
-                .filter(text -> !text.isEmpty())
-                .flatMap(question.answer()::decode)
-                .ifPresentOrElse(answer -> byNode.put(node, answer), () -> missing.add(node)));
+        new TreeMap<>(texts)
+                .forEach((node, insight) -> insight.map(PeerAnswer.Insight::answer)
+                        .filter(text -> !text.isEmpty())
+                        .flatMap(question.answer()::decode)
+                        .ifPresentOrElse(answer -> byNode.put(node, answer), () -> missing.add(node)));
         return new PeerAnswers<>(
                 byNode,
                 missing,

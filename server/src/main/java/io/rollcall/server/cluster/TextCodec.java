@@ -38,8 +38,10 @@ public interface TextCodec<T> {
     }
 
     static <E extends Enum<E>> TextCodec<E> ofNames(Class<E> type) {
-        return ofLine(Enum::name, text -> EnumSet.allOf(type).stream()
-                .filter(value -> value.name().equals(text))
-                .findFirst());
+        return ofLine(
+                Enum::name,
+                text -> EnumSet.allOf(type).stream()
+                        .filter(value -> value.name().equals(text))
+                        .findFirst());
     }
 }

@@ -114,8 +114,9 @@ public record Eviction(RegistryCore core, ClusterHolds clusterHolds, OwnStanding
 
     private Stream<StoredName> storedNames(Predicate<Namespace> isWanted) {
         OwnInstances own = core.reader().own();
-        return own.namespaces().keySet().stream().filter(isWanted).flatMap(each -> own.applications(each).stream()
-                .map(app -> StoredName.of(each, app)));
+        return own.namespaces().keySet().stream()
+                .filter(isWanted)
+                .flatMap(each -> own.applications(each).stream().map(app -> StoredName.of(each, app)));
     }
 
     private boolean hasLostHome(InstanceKey key) {

@@ -116,8 +116,12 @@ abstract class NodeServices implements NodeContext {
                 config,
                 environment.httpTuning(),
                 new RequestTimes(),
-                new Connections(config, tls, new HandshakeQueue(environment, () -> issuers.filter(Issuers::isBehind)
-                        .isPresent())),
+                new Connections(
+                        config,
+                        tls,
+                        new HandshakeQueue(
+                                environment,
+                                () -> issuers.filter(Issuers::isBehind).isPresent())),
                 core.budget(),
                 new Workers(config),
                 this,

@@ -145,13 +145,12 @@ final class Persistence implements AutoCloseable {
             String why = status.why().isEmpty() && status.leader() == null ? "no leader is known" : status.why();
             return "this node is still learning the persistent entries" + (why.isEmpty() ? "" : ": " + why);
         }
-        boolean lacksThem =
-                switch (status.state()) {
-                    case FAILED, JOINING -> true;
-                    // A node that was up to date since its start still shows those entries, and most are current.
-                    case STALLED -> !parts.catchUp.isComplete();
-                    case ASLEEP, STARTING, RUNNING, CLOSED -> false;
-                };
+        boolean lacksThem = switch (status.state()) {
+            case FAILED, JOINING -> true;
+            // A node that was up to date since its start still shows those entries, and most are current.
+            case STALLED -> !parts.catchUp.isComplete();
+            case ASLEEP, STARTING, RUNNING, CLOSED -> false;
+        };
         return lacksThem ? "persistent entries: " + status.why() : "";
     }
 

@@ -30,8 +30,9 @@ public final class Outages {
             "outage-end",
             TextCodec.of(
                     one -> ClusterVerdicts.CODEC.encode(new OutageNews(List.of(), List.of(), List.of(one))),
-                    text -> ClusterVerdicts.CODEC.decode(text).flatMap(news -> news.retirements().stream()
-                            .findFirst())),
+                    text -> ClusterVerdicts.CODEC
+                            .decode(text)
+                            .flatMap(news -> news.retirements().stream().findFirst())),
             TextCodec.ofNames(Retirement.Result.class));
 
     private final RegistryCore core;

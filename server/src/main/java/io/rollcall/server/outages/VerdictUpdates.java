@@ -108,8 +108,10 @@ public final class VerdictUpdates {
 
     /** Each review repeats the retirements, so that they reach a peer that was cut off. */
     private OutageNews news(Set<StoredName> due, boolean isReview, long now) {
-        List<Absence> absences = collect(due, incident -> incident.announcement(now)
-                .filter(absence -> isReview || absence.length().isZero()));
+        List<Absence> absences = collect(
+                due,
+                incident -> incident.announcement(now)
+                        .filter(absence -> isReview || absence.length().isZero()));
         long since = now - (isReview ? Verdicts.REVIEW_INTERVAL.multipliedBy(3) : FRESH).toNanos();
         List<InstanceKey> cancels = new ArrayList<>();
         for (StoredName each : due) {

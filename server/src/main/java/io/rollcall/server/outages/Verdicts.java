@@ -326,10 +326,11 @@ public final class Verdicts {
         if (joined.isEmpty()) {
             return joined;
         }
-        Stream<StoredName> registered = publisher.all().entrySet().stream().flatMap(own -> joined.stream()
-                .filter(source -> own.getValue().applications().get(source.text()) != null
-                        && views.joins(own.getKey(), source.namespace()))
-                .map(source -> StoredName.of(own.getKey(), source.shown())));
+        Stream<StoredName> registered = publisher.all().entrySet().stream()
+                .flatMap(own -> joined.stream()
+                        .filter(source -> own.getValue().applications().get(source.text()) != null
+                                && views.joins(own.getKey(), source.namespace()))
+                        .map(source -> StoredName.of(own.getKey(), source.shown())));
         return Stream.concat(registered, joined.stream().flatMap(pods::owners)).toList();
     }
 

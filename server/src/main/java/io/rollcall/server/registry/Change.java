@@ -110,8 +110,11 @@ public sealed interface Change {
     }
 
     /** Sets an operator's override, whatever the instance reports. */
-    record SetOverride(InstanceKey key, InstanceStatus status, @Nullable Mode mode, Precondition precondition)
-            implements Change {}
+    record SetOverride(
+            InstanceKey key,
+            InstanceStatus status,
+            @Nullable Mode mode,
+            Precondition precondition) implements Change {}
 
     /** Removes an operator's override. The instance has the status that it stated. */
     record ClearOverride(InstanceKey key, @Nullable Mode mode, Precondition precondition) implements Change {}

@@ -21,7 +21,10 @@ public final class EurekaPeerRequests {
      *
      * @param identity its line in the access file; null without an access file, or if it has no line there
      */
-    public record Sender(@Nullable InetAddress address, @Nullable String authorization, @Nullable Identity identity) {
+    public record Sender(
+            @Nullable InetAddress address,
+            @Nullable String authorization,
+            @Nullable Identity identity) {
 
         @Override
         public String toString() {

@@ -126,8 +126,9 @@ public record RegistryCore(
         registry.replicatesToEureka(hasEurekaPeers);
         views.replicatesToEureka(hasEurekaPeers);
         replica.expiry().holdRememberedIn(namespace -> skipsHeld && !(hasEurekaPeers && namespace.isPublic()));
-        registry.permissions().protectCopies(views::isInRemote, namespace -> views.podsIn(namespace)
-                .isPresent());
+        registry.permissions()
+                .protectCopies(
+                        views::isInRemote, namespace -> views.podsIn(namespace).isPresent());
         WatchSource source = new WatchSource(publisher, reader, replica, entries, mayBeRead);
         CallerTable callers = new CallerTable(env.nanos, budget);
         WatchHub watches = new WatchHub(

@@ -191,12 +191,11 @@ final class Copy {
         long most = room.getAsLong();
         long used = 0;
         for (Map.Entry<String, Long> application : inOrder) {
-            long limit =
-                    switch (need.apply(application.getKey())) {
-                        case FAILOVER -> most;
-                        case BORROWED, STANDBY -> most / 2;
-                        case NONE -> 0;
-                    };
+            long limit = switch (need.apply(application.getKey())) {
+                case FAILOVER -> most;
+                case BORROWED, STANDBY -> most / 2;
+                case NONE -> 0;
+            };
             if (used + application.getValue() <= limit) {
                 kept.add(application.getKey());
                 used += application.getValue();

@@ -76,9 +76,11 @@ final class PeerCopies {
             isAsking = true;
             // An age counts from the question, so a copy never gets younger on its way.
             long askedNanos = loop.nanos();
-            ask(null, answers -> newest(answers, askedNanos)
-                    .filter(this::isBetter)
-                    .ifPresentOrElse(this::fetchAll, this::endRound));
+            ask(
+                    null,
+                    answers -> newest(answers, askedNanos)
+                            .filter(this::isBetter)
+                            .ifPresentOrElse(this::fetchAll, this::endRound));
         }
     }
 

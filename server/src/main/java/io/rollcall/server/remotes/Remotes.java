@@ -36,9 +36,13 @@ record Remotes(NodeContext node, List<Mirror> mirrors) implements Feature.Part {
 
     @Override
     public void start() {
-        node.peers().questions().answer(CopyQuestion.TYPE, asked -> mirrors.stream()
-                .flatMap(mirror -> mirror.answer(asked).stream())
-                .findFirst());
+        node.peers()
+                .questions()
+                .answer(
+                        CopyQuestion.TYPE,
+                        asked -> mirrors.stream()
+                                .flatMap(mirror -> mirror.answer(asked).stream())
+                                .findFirst());
         mirrors.forEach(Mirror::start);
     }
 

@@ -14,8 +14,7 @@ import org.junit.jupiter.api.Test;
 class BackupReaderTest {
     @Test
     void unknown_fields_are_skipped_in_each_line() throws IOException {
-        String lines =
-                """
+        String lines = """
                 {"rollcallSnapshot":1,"later":{},"entries":1,"seq":2,"saved":"2026-01-01T00:00:00Z"}
                 {"version":3,"later":[{"version":9}],"instance":{"later":{},"app":"DB","instanceId":"1","hostName":"db",\
                 "ipAddr":"10.0.0.1","dataCenterInfo":{"@class":"com.netflix.appinfo.MyDataCenterInfo","name":"MyOwn"}}}

@@ -34,8 +34,7 @@ class CompletionCommandTest {
 
     /** Runs a real bash, which completes the last argument. That may be empty. */
     private static List<String> complete(String line) {
-        String typed =
-                """
+        String typed = """
                 source "$0"; complete -p rollcall > /dev/null || exit 1
                 IFS=' ' read -ra COMP_WORDS <<< "$1"
                 case "$1" in *' ') COMP_WORDS+=('') ;; esac
@@ -89,9 +88,11 @@ class CompletionCommandTest {
         Commands.describe().getSubcommands().forEach((name, command) -> {
             if (!command.getCommandSpec().usageMessage().hidden()) {
                 assertThat(zsh).contains("function _picocli_rollcall_" + name + "()");
-                command.getCommandSpec().options().forEach(option -> assertThat(fish)
-                        .contains("__fish_seen_subcommand_from " + name)
-                        .contains(" -l " + option.longestName().substring(2) + " "));
+                command.getCommandSpec()
+                        .options()
+                        .forEach(option -> assertThat(fish)
+                                .contains("__fish_seen_subcommand_from " + name)
+                                .contains(" -l " + option.longestName().substring(2) + " "));
             }
         });
     }

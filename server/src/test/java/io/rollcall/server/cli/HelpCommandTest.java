@@ -69,8 +69,9 @@ class HelpCommandTest {
         CommandRun help = CommandRun.of("help", "settings").expect(0);
 
         assertThat(help.out().lines()).allMatch(line -> line.length() <= 80);
-        Features.KEYS.all().forEach(key -> assertThat(help.out())
-                .containsPattern("(?m)^--" + Pattern.quote(key.name()) + "$"));
+        Features.KEYS
+                .all()
+                .forEach(key -> assertThat(help.out()).containsPattern("(?m)^--" + Pattern.quote(key.name()) + "$"));
         assertThat(help.out().lines())
                 .containsSequence("--port", "    Port to listen on; 0 picks a free one and prints it.");
     }

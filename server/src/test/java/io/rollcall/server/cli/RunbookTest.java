@@ -79,8 +79,10 @@ class RunbookTest {
     void each_command_within_a_sentence_has_right_arguments() throws IOException {
         List<String> commands = find(INLINE, Files.readString(PAGE));
 
-        assertThat(commands).isNotEmpty().allSatisfy(command -> Commands.describe()
-                .parseArgs(command.replace("rollcall ", "").split(" ", -1)));
+        assertThat(commands)
+                .isNotEmpty()
+                .allSatisfy(command -> Commands.describe()
+                        .parseArgs(command.replace("rollcall ", "").split(" ", -1)));
     }
 
     @Test

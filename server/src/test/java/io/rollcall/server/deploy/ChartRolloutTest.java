@@ -19,15 +19,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 @LongRun
 class ChartRolloutTest {
-    private static final String READY =
-            """
+    private static final String READY = """
             kubectl patch pod $pod --subresource=status -p '{"status": {"phase": "Running", "conditions":
               [{"type": "Ready", "status": "True", "lastTransitionTime": "'$(date -u +%FT%TZ)'"}]}}'
             """;
 
     /** Declares the two cert-manager resource types that the chart uses, without their schemas. */
-    private static final String CERT_MANAGER_KINDS =
-            """
+    private static final String CERT_MANAGER_KINDS = """
             for kind in Certificate Issuer; do
             kubectl create -f - <<END
             apiVersion: apiextensions.k8s.io/v1
@@ -52,8 +50,7 @@ class ChartRolloutTest {
 
     /** Prints the StatefulSet without the variables for commands, which the first chart lacks. The added variable
      * is there because kubectl prints only changed objects. */
-    private static final String STATEFUL_SET =
-            """
+    private static final String STATEFUL_SET = """
             kubectl get statefulset rollcall -o yaml |
               kubectl set env --local -f - -o 'jsonpath={.spec}' HOSTNAME- POD_NAMESPACE- ROLLCALL_AT- ROLLCALL_TRUSTED_FILE- ADDED=1
             """;
@@ -142,8 +139,7 @@ class ChartRolloutTest {
         awaitTags("trial");
 
         shell.environment.put("VALUES", ChartValuesTest.USUAL);
-        shell.run(
-                """
+        shell.run("""
                 kubectl create priorityclass high --value=1000
                 helm install finder $DEPLOY/helm/rollcall -f - --set replicaCount=2,image.tag=usual,initContainers=null \\
                   --set tls.existingSecret=tls,access.existingSecret=keys,clusterSecret.existingSecret=keys <<<"$VALUES"

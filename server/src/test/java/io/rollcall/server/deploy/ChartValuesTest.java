@@ -27,8 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests where the values of the chart arrive, and which combinations it refuses. */
 @Tag("system")
 class ChartValuesTest {
-    static final String USUAL =
-            """
+    static final String USUAL = """
             replicaCount: 5
             fullnameOverride: finder
             image: {pullPolicy: Always}
@@ -106,10 +105,7 @@ class ChartValuesTest {
         Chart chart = Chart.render(
                 "httpRoute: {enabled: true, parentRefs: [{name: edge}, {name: mesh, group: '', kind: Service}]}", "");
 
-        assertThat(chart.first("HTTPRoute").path("spec"))
-                .isEqualTo(
-                        yaml(
-                                """
+        assertThat(chart.first("HTTPRoute").path("spec")).isEqualTo(yaml("""
                                 parentRefs:
                                   - {name: edge, group: gateway.networking.k8s.io, kind: Gateway}
                                   - {name: mesh, group: '', kind: Service}
@@ -164,9 +160,10 @@ class ChartValuesTest {
         Chart chart = Chart.render("", "trial=true,serviceMonitor.enabled=true");
 
         assertThat(chart.first("StatefulSet").at("/spec/replicas").asInt()).isEqualTo(1);
-        assertThat(chart.objects()).allSatisfy(one -> assertThat(one.toString())
-                .contains("insecure-trial")
-                .doesNotContain("secret", "https", "volumeClaimTemplates"));
+        assertThat(chart.objects())
+                .allSatisfy(one -> assertThat(one.toString())
+                        .contains("insecure-trial")
+                        .doesNotContain("secret", "https", "volumeClaimTemplates"));
         assertThat(Chart.helm("install", "any", Chart.FOLDER, "--dry-run=client", "--set=trial=true"))
                 .contains(
                         "TRIAL",
@@ -208,9 +205,7 @@ class ChartValuesTest {
 
     @Test
     void a_parent_chart_gets_the_alerts_of_the_release(@TempDir Path parent) throws IOException {
-        Files.writeString(
-                parent.resolve("Chart.yaml"),
-                """
+        Files.writeString(parent.resolve("Chart.yaml"), """
                 {apiVersion: v2, name: shop, version: 1.0.0,
                  dependencies: [{name: rollcall, version: '*', condition: rollcall.enabled}]}
                 """);
@@ -291,10 +286,7 @@ class ChartValuesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             heap=1025m | above resources.limits.memory
             heap=1g,resources.limits.memory=1G | above resources.limits.memory
             heap=256m,env.ROLLCALL_JAVA_OPTS=-Xmx2G | above resources.limits.memory

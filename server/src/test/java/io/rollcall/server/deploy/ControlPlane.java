@@ -9,8 +9,7 @@ import java.util.UUID;
 
 /** Starts etcd, a Kubernetes API server and its controller manager on loopback. They end with the shell. */
 public final class ControlPlane {
-    private static final String FILES =
-            """
+    private static final String FILES = """
             openssl genrsa -out accounts.key 2048
             echo "$TOKEN,test,test,system:masters" >tokens
             kubectl config set-cluster test --server=https://127.0.0.1:$API --certificate-authority=$PWD/tls/apiserver.crt
@@ -19,15 +18,13 @@ public final class ControlPlane {
             kubectl config use-context test
             """;
 
-    private static final String ETCD =
-            """
+    private static final String ETCD = """
             etcd --data-dir=etcd --listen-client-urls=$CLIENTS --advertise-client-urls=$CLIENTS \
               --listen-peer-urls=$PEERS --initial-advertise-peer-urls=$PEERS --initial-cluster=default=$PEERS
             exit
             """;
 
-    private static final String API_SERVER =
-            """
+    private static final String API_SERVER = """
             kube-apiserver --etcd-servers=$CLIENTS --bind-address=127.0.0.1 --secure-port=$API --cert-dir=tls \
               --advertise-address=127.0.0.1 --endpoint-reconciler-type=none --token-auth-file=tokens \
               --authorization-mode=RBAC --service-cluster-ip-range=10.96.0.0/24,fd00::/112 \
@@ -36,8 +33,7 @@ public final class ControlPlane {
             exit
             """;
 
-    private static final String CONTROLLERS =
-            """
+    private static final String CONTROLLERS = """
             kube-controller-manager --kubeconfig=$KUBECONFIG --secure-port=0 --leader-elect=false \
               --controllers=statefulset,serviceaccount,disruption,endpointslice
             exit

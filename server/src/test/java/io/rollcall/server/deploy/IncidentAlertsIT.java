@@ -38,8 +38,7 @@ class IncidentAlertsIT {
      * The job name and the label "namespace" are as in the Helm chart. The target's label "application" collides with
      * Rollcall's label of that name.
      */
-    private static final String CONFIG =
-            """
+    private static final String CONFIG = """
             global: { scrape_interval: 2s, evaluation_interval: 1s }
             rule_files: [rules.yml]
             scrape_configs:

@@ -32,8 +32,9 @@ class LicencesIT {
                 try (JarFile library = new JarFile(path)) {
                     if (contains(rollcall, library)) {
                         libraries++;
-                        if (library.stream().noneMatch(entry -> LICENCE.matcher(entry.getName())
-                                .matches())) {
+                        if (library.stream()
+                                .noneMatch(entry ->
+                                        LICENCE.matcher(entry.getName()).matches())) {
                             withoutText.add(name);
                         }
                     }

@@ -46,8 +46,9 @@ class ManifestsTest {
                 .container()
                 .path("env")
                 .valueStream()
-                .collect(Collectors.toMap(one -> one.path("name").asText(), one -> one.path("value")
-                        .asText()));
+                .collect(Collectors.toMap(
+                        one -> one.path("name").asText(),
+                        one -> one.path("value").asText()));
 
         Config config = Features.resolve(Optional.empty(), variables, Map.of());
 

@@ -98,12 +98,14 @@ class MovedPodsIT {
     }
 
     private void awaitWhole() {
-        Eventually.until("all nodes reach each other", () -> pods.stream().allMatch(pod -> {
-            JsonNode raft = pod.node().read("/api/v1/raft");
-            return pod.node().cluster().at("/mesh/whole").asBoolean()
-                    && raft.path("members").size() == pods.size()
-                    && raft.path("leader").isTextual();
-        }));
+        Eventually.until(
+                "all nodes reach each other",
+                () -> pods.stream().allMatch(pod -> {
+                    JsonNode raft = pod.node().read("/api/v1/raft");
+                    return pod.node().cluster().at("/mesh/whole").asBoolean()
+                            && raft.path("members").size() == pods.size()
+                            && raft.path("leader").isTextual();
+                }));
     }
 
     @Test

@@ -22,8 +22,7 @@ class OwnRepositoryTest {
     private static final Duration BUILD_TIME = Duration.ofMinutes(20);
 
     /** The local repository of this test shares all downloads with the usual one, but no artifact of Rollcall. */
-    private static final String PREPARE =
-            """
+    private static final String PREPARE = """
             mkdir -p sources local/io
             tar -c -C "$PROJECT" --exclude=.git --exclude=target --exclude=node_modules . | tar -x -C sources
             find "$USUAL/" -mindepth 1 -maxdepth 1 ! -name io -exec ln -s {} local ';'
@@ -32,8 +31,7 @@ class OwnRepositoryTest {
             """;
 
     /** A mirror of the user could hide the folder, so its content replaces what the build has installed. */
-    private static final String COMPILE_APPLICATION =
-            """
+    private static final String COMPILE_APPLICATION = """
             rm -r local/io/rollcall
             cp -R company/io/rollcall local/io
             mkdir -p src/main/java
@@ -41,8 +39,7 @@ class OwnRepositoryTest {
             mvn -B -q compile
             """;
 
-    private static final String APPLICATION =
-            """
+    private static final String APPLICATION = """
             <project>
               <modelVersion>4.0.0</modelVersion>
               <groupId>shop</groupId><artifactId>shop</artifactId><version>1</version>

@@ -13,8 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the script that replaces the pods. A script replaces kubectl, and notes what happens to two pods. */
 class RolloutTest {
     /** An evicted pod is still ready at first, then gone, then new, and then ready. */
-    private static final String KUBECTL =
-            """
+    private static final String KUBECTL = """
             case "$*" in
               *poddisruptionbudget*) ;;
               *statefulset*) echo 2 ;;

@@ -26,8 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @LongRun
 class ServiceAccountTest {
     /** The files token and ca.crt are those that a pod gets. The node's account has no role binding. */
-    private static final String ACCOUNTS =
-            """
+    private static final String ACCOUNTS = """
             kubectl create namespace registry
             kubectl create namespace shop
             kubectl create serviceaccount rollcall

@@ -23,8 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 @LongRun
 class StartScriptIT {
-    private static final String BUILD_AGENT =
-            """
+    private static final String BUILD_AGENT = """
             echo 'public class Idle { public static void premain(String options) {} }' >Idle.java
             echo 'Premain-Class: Idle' >manifest
             "$JAVA_HOME/bin/javac" Idle.java
@@ -71,10 +70,11 @@ class StartScriptIT {
         assertThat(usesArchive(AGENTS)).isFalse();
         assertThat(usesArchive("-Xshare:off")).isFalse();
         assertThat(usesArchive("")).isFalse();
-        File archive = Eventually.present("the archive", () -> Stream.of(
-                        folder.resolve("cache/rollcall").toFile().listFiles())
-                .filter(file -> file.getName().endsWith(".jsa"))
-                .findFirst());
+        File archive = Eventually.present(
+                "the archive",
+                () -> Stream.of(folder.resolve("cache/rollcall").toFile().listFiles())
+                        .filter(file -> file.getName().endsWith(".jsa"))
+                        .findFirst());
         assertThat(usesArchive("-javaagent:agent.jar")).isTrue();
 
         long half = archive.length() / 2;

@@ -53,7 +53,10 @@ final class TestEnvironment extends PatientEnvironment {
      *
      * @param remoteLink null for watches of remotes, which the clock does not wait for
      */
-    record Simulation(PeerTransport network, RandomGenerator random, @Nullable Supplier<VirtualNode.Link> remoteLink) {}
+    record Simulation(
+            PeerTransport network,
+            RandomGenerator random,
+            @Nullable Supplier<VirtualNode.Link> remoteLink) {}
 
     TestEnvironment(
             VirtualTime time,

@@ -44,9 +44,11 @@ class WarmUpTest {
     @Test
     void nothing_of_it_is_in_the_registry_nor_on_the_disk() {
         try (LocalNode node = start(Duration.ofSeconds(2))) {
-            Eventually.until("the warm-up sends requests", () -> Thread.getAllStackTraces().values().stream()
-                    .flatMap(Arrays::stream)
-                    .anyMatch(frame -> frame.getMethodName().equals("sendRound")));
+            Eventually.until(
+                    "the warm-up sends requests",
+                    () -> Thread.getAllStackTraces().values().stream()
+                            .flatMap(Arrays::stream)
+                            .anyMatch(frame -> frame.getMethodName().equals("sendRound")));
             node.pass(Duration.ofSeconds(2));
             Eventually.until(() -> !warmsUp());
 

@@ -34,17 +34,19 @@ class JarIT {
     }
 
     private void awaitEverywhere(String id, boolean isShown) {
-        cluster.nodes.forEach(
-                node -> Eventually.asserted(() -> assertThat(node.instances().map(ids -> ids.contains(id)))
+        cluster.nodes.forEach(node ->
+                Eventually.asserted(() -> assertThat(node.instances().map(ids -> ids.contains(id)))
                         .as("%s at %s", id, node)
                         .contains(isShown)));
     }
 
     /** Returns the status of the first answer. A node closes a connection that a stalled client leaves unused. */
     private static int status(ShowsInstances node, String method, String path, String json) {
-        return Eventually.present("an answer", () -> Optional.of(
-                        node.trySend(method, path, json, Eventually.PATIENCE).status())
-                .filter(status -> status != 0));
+        return Eventually.present(
+                "an answer",
+                () -> Optional.of(node.trySend(method, path, json, Eventually.PATIENCE)
+                                .status())
+                        .filter(status -> status != 0));
     }
 
     @Test
@@ -76,9 +78,9 @@ class JarIT {
         try (SpringClient shop =
                 SpringClient.start(cluster.a.serviceUrl(), "shop", SpringClient.Transport.REST_TEMPLATE)) {
             awaitEverywhere("shop-1", true);
-            ServiceInstance found =
-                    Eventually.present("the orders", () -> shop.discovery().getInstances("orders").stream()
-                            .findAny());
+            ServiceInstance found = Eventually.present(
+                    "the orders",
+                    () -> shop.discovery().getInstances("orders").stream().findAny());
             assertThat(found.getUri()).hasToString("http://o-1.example:8080");
         }
         awaitEverywhere("shop-1", false);

@@ -189,10 +189,12 @@ public final class ProcessCluster implements AutoCloseable {
 
     /** Waits for a leader among the available nodes. */
     public RollcallProcess awaitLeader() {
-        return Eventually.present("a leader", () -> nodes.stream()
-                .filter(node ->
-                        node.turn() != 0 && node.raft().path("role").asText().equals("LEADER"))
-                .findFirst());
+        return Eventually.present(
+                "a leader",
+                () -> nodes.stream()
+                        .filter(node -> node.turn() != 0
+                                && node.raft().path("role").asText().equals("LEADER"))
+                        .findFirst());
     }
 
     /** Waits until all nodes list exactly these instances. */

@@ -56,8 +56,9 @@ public final class ProxyNetwork implements ClusterNetwork {
 
     @Override
     public void passRefusalsOf(String node) {
-        NODES.stream().filter(from -> !from.equals(node)).forEach(from -> link(from, node)
-                .close());
+        NODES.stream()
+                .filter(from -> !from.equals(node))
+                .forEach(from -> link(from, node).close());
     }
 
     @Override

@@ -180,8 +180,10 @@ class PermissionsTest {
     }
 
     private static void assertForbidden(Outcome outcome) {
-        assertThat(outcome).isInstanceOfSatisfying(Outcome.Refused.class, refused -> assertThat(refused.reason())
-                .isEqualTo(Outcome.Reason.FORBIDDEN));
+        assertThat(outcome)
+                .isInstanceOfSatisfying(
+                        Outcome.Refused.class,
+                        refused -> assertThat(refused.reason()).isEqualTo(Outcome.Reason.FORBIDDEN));
     }
 
     @Test

@@ -75,9 +75,10 @@ class StoredEntryTest {
 
     @Test
     void a_new_entry_is_up_after_each_command_or_after_none() {
-        assertThat(states()).map(state -> StoredEntry.of(state)).allSatisfy(entry -> assertThat(entry.stepsFrom(null))
-                .endsWith(entry)
-                .allMatch(step -> isUp(step) == isUp(entry)));
+        assertThat(states())
+                .map(state -> StoredEntry.of(state))
+                .allSatisfy(entry ->
+                        assertThat(entry.stepsFrom(null)).endsWith(entry).allMatch(step -> isUp(step) == isUp(entry)));
     }
 
     @Test

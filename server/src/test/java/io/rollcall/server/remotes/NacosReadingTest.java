@@ -80,10 +80,16 @@ class NacosReadingTest {
 
     @Test
     void sixteen_services_are_asked_at_once_and_each_gets_its_own_answer() {
-        assertThat(reader.read().applications()).hasSize(SERVICES).allSatisfy(application -> assertThat(
-                        application.name())
-                .isEqualTo("PAY@@"
-                        + application.instances().get(0).instance().port().number()));
+        assertThat(reader.read().applications())
+                .hasSize(SERVICES)
+                .allSatisfy(application -> assertThat(application.name())
+                        .isEqualTo("PAY@@"
+                                + application
+                                        .instances()
+                                        .get(0)
+                                        .instance()
+                                        .port()
+                                        .number()));
         assertThat(mostOpen).isEqualTo(16);
     }
 

@@ -83,8 +83,9 @@ final class DiscoveryView {
         Map<String, List<Instance>> byAddress =
                 all.stream().collect(Collectors.groupingBy(DiscoveryView::nacosAddress));
         return found.stream().allMatch(seen -> usable.stream().anyMatch(instance -> shows(seen, instance)))
-                && byAddress.values().stream().filter(usable::containsAll).allMatch(sharing -> sharing.stream()
-                        .anyMatch(instance -> isAmong(found, instance)));
+                && byAddress.values().stream()
+                        .filter(usable::containsAll)
+                        .allMatch(sharing -> sharing.stream().anyMatch(instance -> isAmong(found, instance)));
     }
 
     private static String nacosAddress(Instance instance) {

@@ -23,13 +23,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 @WithRollcall
 class AdminLinksIT {
-    private static final String SERVICES =
-            """
+    private static final String SERVICES = """
             {"kind": "ServiceList", "metadata": {}, "items": [{
               "metadata": {"name": "pod", "namespace": "shop", "annotations": {"rollcall/metadata.management.port": "PORT"}},
               "spec": {"ipFamilies": ["IPv4"], "ports": [{"name": "http", "port": 80, "protocol": "TCP"}]}}]}""";
-    private static final String SLICES =
-            """
+    private static final String SLICES = """
             {"kind": "EndpointSliceList", "metadata": {}, "items": [{
               "metadata": {"name": "pod-x", "namespace": "shop", "labels": {"kubernetes.io/service-name": "pod"}},
               "addressType": "IPv4", "ports": [{"name": "http", "port": 1, "protocol": "TCP"}],

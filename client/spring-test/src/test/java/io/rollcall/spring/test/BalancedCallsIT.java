@@ -105,23 +105,22 @@ class BalancedCallsIT {
 
     /** Returns the port of the instance that answered. */
     private int call(Caller caller, HttpMethod method) {
-        String answer =
-                switch (caller) {
-                    case JDK_CLIENT -> call(JDK, method);
-                    case APACHE_CLIENT -> call(APACHE, method);
-                    case WEB_CLIENT ->
-                        webClients
-                                .clone()
-                                .clientConnector(NETTY)
-                                .build()
-                                .method(method)
-                                .uri("http://orders/")
-                                .retrieve()
-                                .bodyToMono(String.class)
-                                .block();
-                    case FEIGN -> method.equals(HttpMethod.GET) ? feign.get() : feign.post(BODY);
-                    case SERVLET_GATEWAY -> throughGateway(method);
-                };
+        String answer = switch (caller) {
+            case JDK_CLIENT -> call(JDK, method);
+            case APACHE_CLIENT -> call(APACHE, method);
+            case WEB_CLIENT ->
+                webClients
+                        .clone()
+                        .clientConnector(NETTY)
+                        .build()
+                        .method(method)
+                        .uri("http://orders/")
+                        .retrieve()
+                        .bodyToMono(String.class)
+                        .block();
+            case FEIGN -> method.equals(HttpMethod.GET) ? feign.get() : feign.post(BODY);
+            case SERVLET_GATEWAY -> throughGateway(method);
+        };
         return Integer.parseInt(String.valueOf(answer));
     }
 
@@ -303,9 +302,11 @@ class BalancedCallsIT {
     @Test
     void the_application_of_the_test_registers_if_asked_to(
             TestRegistry registry, @Value("${local.server.port}") int port) {
-        registry.await("shop", instances -> instances.stream()
-                .anyMatch(shop ->
-                        shop.status() == InstanceStatus.UP && shop.port().number() == port));
+        registry.await(
+                "shop",
+                instances -> instances.stream()
+                        .anyMatch(shop -> shop.status() == InstanceStatus.UP
+                                && shop.port().number() == port));
     }
 
     @Test

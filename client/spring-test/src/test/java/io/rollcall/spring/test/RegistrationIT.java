@@ -79,8 +79,10 @@ class RegistrationIT {
         TestPropertyValues.of("spring.cloud.rollcall.instance.metadata." + key + "=" + value)
                 .applyTo(orders);
         orders.publishEvent(new RefreshScopeRefreshedEvent());
-        registry.await("orders", instances -> instances.stream()
-                .anyMatch(instance -> value.equals(instance.metadata().get(key))));
+        registry.await(
+                "orders",
+                instances -> instances.stream()
+                        .anyMatch(instance -> value.equals(instance.metadata().get(key))));
     }
 
     @Test

@@ -120,9 +120,10 @@ final class IgnoredSettings {
 
     /** @param understood the other names that are known, in the form of {@link Reason#names} */
     static Stream<String> warnings(PropertyLookup properties, List<String> understood) {
-        Stream<String> ignored = REASONS.stream().flatMap(reason -> reason.names.stream()
-                .filter(name -> asksForMore(properties, name))
-                .map(name -> warning(withoutValue(name), reason.text)));
+        Stream<String> ignored = REASONS.stream()
+                .flatMap(reason -> reason.names.stream()
+                        .filter(name -> asksForMore(properties, name))
+                        .map(name -> warning(withoutValue(name), reason.text)));
         Stream<String> zone = properties.flag(ZONE_FROM_HOST, false)
                 ? Stream.of(
                         ZONE_FROM_HOST + " has no effect: the starter guesses no zone; set spring.cloud.rollcall.zone")

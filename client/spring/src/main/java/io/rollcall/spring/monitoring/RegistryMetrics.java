@@ -20,8 +20,12 @@ public record RegistryMetrics(RegistryClient client) implements MeterBinder {
                 "seconds",
                 own -> own.freshness().age().toMillis() / 1e3);
         gauge(meters, "watching", "1 if a server pushes each change", null, own -> own.isWatching() ? 1 : 0);
-        gauge(meters, "instances", "Known instances", null, own -> own.directory()
-                .size());
+        gauge(
+                meters,
+                "instances",
+                "Known instances",
+                null,
+                own -> own.directory().size());
         counter(meters, "renewals", "Heartbeats that a server accepted", ClientCounts::renewals);
         counter(
                 meters,

@@ -82,8 +82,11 @@ public final class Connection {
                 // The registration has left before the client is closed, unless no server answers.
                 .closeTimeout(Duration.ofSeconds(1));
         Map<URI, String> zones = new HashMap<>();
-        properties.serversByZone().forEach((zone, urls) -> given(urls)
-                .forEach(url -> zones.merge(base(url), zone, (first, later) -> later.equals(ownZone) ? later : first)));
+        properties
+                .serversByZone()
+                .forEach((zone, urls) -> given(urls)
+                        .forEach(url ->
+                                zones.merge(base(url), zone, (first, later) -> later.equals(ownZone) ? later : first)));
         Set<URI> added = new HashSet<>();
         for (String url : given(properties.servers())) {
             URI base = base(url);

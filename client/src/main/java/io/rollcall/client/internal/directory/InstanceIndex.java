@@ -36,8 +36,10 @@ public record InstanceIndex(Selection selection, Function<Instance, Stream<Strin
                 .collect(Collectors.toCollection(ArrayList::new));
         changed.forEach((app, instances) -> {
             shown(before.of(app)).flatMap(names).forEach(name -> affected.computeIfAbsent(name, unchanged));
-            shown(instances).forEach(instance -> names.apply(instance)
-                    .forEach(name -> affected.computeIfAbsent(name, unchanged).add(instance)));
+            shown(instances)
+                    .forEach(instance -> names.apply(instance)
+                            .forEach(name ->
+                                    affected.computeIfAbsent(name, unchanged).add(instance)));
         });
         Map<String, Candidates> next = new HashMap<>();
         affected.forEach((name, instances) -> {

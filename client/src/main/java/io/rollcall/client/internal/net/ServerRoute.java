@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param host as in a URL, so an IPv6 address has brackets
  * @param proxy null for a direct connection
  */
-record ServerRoute(boolean isSecure, String host, int port, @Nullable InetSocketAddress proxy) {
+record ServerRoute(
+        boolean isSecure, String host, int port, @Nullable InetSocketAddress proxy) {
     /** Returns the route of a URL. As in the JDK's client, only the first proxy is used, and only if it is for HTTP. */
     static ServerRoute of(URI uri, @Nullable ProxySelector proxies) {
         boolean isSecure = "https".equalsIgnoreCase(uri.getScheme());

@@ -38,7 +38,10 @@ public final class ServerSearch {
     private Loop.Timer timer = () -> {};
 
     private record Round(
-            Iterator<ServerAddress> rest, Standing than, @Nullable Interest interest, Runnable afterwards) {}
+            Iterator<ServerAddress> rest,
+            Standing than,
+            @Nullable Interest interest,
+            Runnable afterwards) {}
 
     /** @param whenFound takes over a watch that has just opened */
     public ServerSearch(

@@ -4,7 +4,10 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /** The files with which the client proves who it is; null for those that it does not have. */
-public record LoginFiles(@Nullable Path tokenFile, @Nullable Path keyFile, @Nullable Path certificatesFile) {
+public record LoginFiles(
+        @Nullable Path tokenFile,
+        @Nullable Path keyFile,
+        @Nullable Path certificatesFile) {
     /** Neither a token nor a certificate. */
     public static final LoginFiles NONE = new LoginFiles(null, null, null);
 

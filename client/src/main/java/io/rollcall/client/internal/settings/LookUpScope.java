@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param firstLookUp how long the first look-up of another name waits; null if the client does not follow on demand
  * @param caller the name of the client's own application; empty for none
  */
-public record LookUpScope(List<String> applications, @Nullable Duration firstLookUp, String caller) {
+public record LookUpScope(
+        List<String> applications, @Nullable Duration firstLookUp, String caller) {
     /** A client without a name that follows all applications. */
     public static final LookUpScope EVERYTHING = new LookUpScope(List.of(), null, "");
 

@@ -21,8 +21,10 @@ public sealed interface WatchSignal {
      * @param complete whether this is the last part
      * @param token position after the snapshot, valid at every server; only the last part has one
      */
-    record Snapshot(List<RegisteredInstance> instances, boolean complete, @Nullable String token)
-            implements WatchSignal {
+    record Snapshot(
+            List<RegisteredInstance> instances,
+            boolean complete,
+            @Nullable String token) implements WatchSignal {
         public Snapshot {
             instances = List.copyOf(instances);
         }
@@ -34,7 +36,10 @@ public sealed interface WatchSignal {
      * @param complete whether they lead to a consistent state; if not, further changes follow
      * @param token position after these changes, valid at every server
      */
-    record Changes(List<InstanceUpdate> updates, boolean complete, @Nullable String token) implements WatchSignal {
+    record Changes(
+            List<InstanceUpdate> updates,
+            boolean complete,
+            @Nullable String token) implements WatchSignal {
         public Changes {
             updates = List.copyOf(updates);
         }

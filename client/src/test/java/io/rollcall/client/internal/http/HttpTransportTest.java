@@ -127,14 +127,11 @@ class HttpTransportTest {
     void a_registration_is_posted_in_eureka_format() {
         answers(status(204));
         assertThat(send(REGISTER)).isEqualTo(new RegistryReply.Accepted());
-        server.verify(
-                postRequestedFor(urlEqualTo("/eureka/apps/SHOP"))
-                        .withHeader("Content-Type", equalTo("application/json"))
-                        .withHeader("Accept", equalTo("application/json"))
-                        .withHeader("Authorization", absent())
-                        .withRequestBody(
-                                equalToJson(
-                                        """
+        server.verify(postRequestedFor(urlEqualTo("/eureka/apps/SHOP"))
+                .withHeader("Content-Type", equalTo("application/json"))
+                .withHeader("Accept", equalTo("application/json"))
+                .withHeader("Authorization", absent())
+                .withRequestBody(equalToJson("""
                         {"instance":{"instanceId":"shop-1","hostName":"shop-1.example","app":"SHOP",
                          "ipAddr":"10.0.0.1","status":"UP","overriddenStatus":"UNKNOWN","countryId":1,
                          "port":{"$":8080,"@enabled":"true"},"securePort":{"$":443,"@enabled":"false"},
@@ -322,8 +319,9 @@ class HttpTransportTest {
     void an_answer_above_the_limit_is_cancelled_compressed_or_not() {
         answers(ok(new byte[MAX_BODY + 1]));
         assertThat(send(FETCH))
-                .isInstanceOfSatisfying(RegistryReply.Unreachable.class, reply -> assertThat(reply.reason())
-                        .contains("more than " + MAX_BODY));
+                .isInstanceOfSatisfying(
+                        RegistryReply.Unreachable.class,
+                        reply -> assertThat(reply.reason()).contains("more than " + MAX_BODY));
 
         byte[] bomb = new byte[16 * MAX_BODY];
         Arrays.fill(bomb, (byte) ' ');
@@ -332,8 +330,9 @@ class HttpTransportTest {
         assertThat(zipped.length).isLessThan(MAX_BODY);
         answers(packed(zipped));
         assertThat(send(FETCH))
-                .isInstanceOfSatisfying(RegistryReply.Unreadable.class, reply -> assertThat(reply.reason())
-                        .contains("more than " + MAX_BODY));
+                .isInstanceOfSatisfying(
+                        RegistryReply.Unreadable.class,
+                        reply -> assertThat(reply.reason()).contains("more than " + MAX_BODY));
     }
 
     @Test

@@ -15,8 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Reading Rollcall's own JSON: valid documents, unknown fields, and invalid documents. */
 class RollcallJsonTest {
-    private static final String ONE =
-            """
+    private static final String ONE = """
             {"instanceId":"o-1","app":"ORDERS","hostName":"h","ipAddr":"10.0.0.1","status":"UP",
              "dataCenterInfo":{"@class":"com.netflix.appinfo.InstanceInfo$DefaultDataCenterInfo","name":"MyOwn"},"newField":{"a":[1]}}""";
 
@@ -62,10 +61,7 @@ class RollcallJsonTest {
         assertThat(RollcallJson.readWhy(utf8("{\"why\":\"closing\\ndown\",\"x\":1}")))
                 .isEqualTo("closing?down");
         assertThat(RollcallJson.readWhy(utf8("{}"))).isEmpty();
-        assertThat(
-                        RollcallJson.readDrained(
-                                utf8(
-                                        """
+        assertThat(RollcallJson.readDrained(utf8("""
                         {"complete":false,"watchers":7,"behind":1,"pollers":2,"slowestPollMillis":30500,"later":{},"nodes":[
                          {"name":"a","state":"TOLD","watchers":7},{"name":"b","state":"UNANSWERED"}]}""")))
                 .isEqualTo(new Drained(7, 1, 2, Duration.ofMillis(30_500), false));

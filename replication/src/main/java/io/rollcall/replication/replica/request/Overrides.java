@@ -39,10 +39,15 @@ public record Overrides(
 
     public RequestOutcome setAsAtEureka(
             InstanceKey key, InstanceStatus value, OptionalLong dirty, RequestOrigin origin) {
-        return clients.change(ClientChange.Kind.STATUS_SET, key, origin, stored -> statusOf(stored)
-                .overriddenAsAtEureka(value, stored.status())
-                .ifPresentOrElse(
-                        after -> storeNew(stored, after, dirty, origin), () -> confirmShown(stored, value, origin)));
+        return clients.change(
+                ClientChange.Kind.STATUS_SET,
+                key,
+                origin,
+                stored -> statusOf(stored)
+                        .overriddenAsAtEureka(value, stored.status())
+                        .ifPresentOrElse(
+                                after -> storeNew(stored, after, dirty, origin),
+                                () -> confirmShown(stored, value, origin)));
     }
 
     public RequestOutcome clearAsAtEureka(

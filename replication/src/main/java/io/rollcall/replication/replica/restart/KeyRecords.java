@@ -7,7 +7,10 @@ import io.rollcall.replication.record.RecordTable;
 import org.jspecify.annotations.Nullable;
 
 /** The records of one key at one moment. Both are null if the key has left the table. */
-public record KeyRecords(InstanceKey key, @Nullable InstanceRecord instance, @Nullable OverrideRecord override) {
+public record KeyRecords(
+        InstanceKey key,
+        @Nullable InstanceRecord instance,
+        @Nullable OverrideRecord override) {
     public static KeyRecords of(InstanceKey key, RecordTable table) {
         return new KeyRecords(key, table.instance(key), table.override(key));
     }

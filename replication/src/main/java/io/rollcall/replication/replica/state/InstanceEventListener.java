@@ -31,7 +31,8 @@ public interface InstanceEventListener extends RecordTable.Observer {
      * @param tombstone null if the instance was hidden or dropped
      * @param wasListed false if the instance was already hidden
      */
-    record Departure(LiveInstance last, Cause cause, @Nullable InstanceRecord tombstone, boolean wasListed) {
+    record Departure(
+            LiveInstance last, Cause cause, @Nullable InstanceRecord tombstone, boolean wasListed) {
         public boolean isFailure() {
             return !cause.isRequest() && cause != Cause.DROPPED && !last.isDrained();
         }

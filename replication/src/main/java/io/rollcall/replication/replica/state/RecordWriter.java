@@ -155,13 +155,12 @@ public final class RecordWriter {
     public void remove(InstanceRecord stored, TombstoneReason reason, Cause cause) {
         Version old = stored.version();
         boolean cancelled = reason == TombstoneReason.CANCEL;
-        long life =
-                switch (reason) {
-                    case CANCEL -> Math.max(state.wallMillis(), old.life());
-                    // A higher life wins against concurrent changes by the registry, as for a cancel.
-                    case MOVED -> Math.max(state.wallMillis(), old.life() + 1);
-                    case EVICT, ORPHAN -> old.life();
-                };
+        long life = switch (reason) {
+            case CANCEL -> Math.max(state.wallMillis(), old.life());
+            // A higher life wins against concurrent changes by the registry, as for a cancel.
+            case MOVED -> Math.max(state.wallMillis(), old.life() + 1);
+            case EVICT, ORPHAN -> old.life();
+        };
         Duration longLease = state.longLease(stored.key());
         long leaseEnd = longLease.isZero() ? 0 : state.wallMillis() + longLease.toMillis();
         Version version = new Version(old.dirty(), life, cancelled, old.epoch(), true, leaseEnd, old.home());

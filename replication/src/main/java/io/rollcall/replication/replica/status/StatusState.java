@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
  * @param reported the status of the last registration; UNKNOWN if this node cannot know it
  * @param stated the status of the statement. It differs from the report if an override has replaced that
  */
-public record StatusState(InstanceStatus reported, InstanceStatus stated, @Nullable InstanceStatus override) {
+public record StatusState(
+        InstanceStatus reported,
+        InstanceStatus stated,
+        @Nullable InstanceStatus override) {
     /** Metadata that keeps the report while an override exists. The next registration replaces it, and no list shows it. */
     public static final String REPORTED = "rollcall.reported";
 

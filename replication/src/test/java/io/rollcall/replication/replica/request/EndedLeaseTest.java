@@ -33,19 +33,18 @@ class EndedLeaseTest {
         AMENDMENT;
 
         void sendTo(TestNode node) {
-            RequestOutcome outcome =
-                    switch (this) {
-                        case DRAIN -> node.replica.setOverride(DEAD.key(), InstanceStatus.OUT_OF_SERVICE, CLIENT);
-                        case OVERRIDE -> node.replica.setOverride(DEAD.key(), InstanceStatus.UP, CLIENT);
-                        case UNDRAIN -> node.replica.clearOverride(DEAD.key(), CLIENT);
-                        case EUREKA_OVERRIDE -> node.setStatus("a", InstanceStatus.UP);
-                        case EUREKA_UNDRAIN -> node.clearStatus("a", InstanceStatus.UP);
-                        case METADATA -> node.replica.putMetadata(DEAD.key(), Map.of("k", "v"), CLIENT);
-                        case AMENDMENT ->
-                            node.replica
-                                    .prepareRegistration(registered(up("a")), CLIENT, RegistrationKind.AMENDMENT)
-                                    .get();
-                    };
+            RequestOutcome outcome = switch (this) {
+                case DRAIN -> node.replica.setOverride(DEAD.key(), InstanceStatus.OUT_OF_SERVICE, CLIENT);
+                case OVERRIDE -> node.replica.setOverride(DEAD.key(), InstanceStatus.UP, CLIENT);
+                case UNDRAIN -> node.replica.clearOverride(DEAD.key(), CLIENT);
+                case EUREKA_OVERRIDE -> node.setStatus("a", InstanceStatus.UP);
+                case EUREKA_UNDRAIN -> node.clearStatus("a", InstanceStatus.UP);
+                case METADATA -> node.replica.putMetadata(DEAD.key(), Map.of("k", "v"), CLIENT);
+                case AMENDMENT ->
+                    node.replica
+                            .prepareRegistration(registered(up("a")), CLIENT, RegistrationKind.AMENDMENT)
+                            .get();
+            };
             assertThat(outcome).isEqualTo(RequestOutcome.DONE);
         }
     }

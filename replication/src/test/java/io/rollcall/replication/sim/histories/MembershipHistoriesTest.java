@@ -49,8 +49,9 @@ class MembershipHistoriesTest {
 
         assertThat(story.count(puller, ReplicationCounter.PULL)).isGreaterThan(before);
         assertThat(story.shows(puller, "b")).isTrue();
-        assertThat(life.replicator().view().peers()).as("digest rounds go on").anyMatch(peer -> peer.digestResult()
-                .equals("equal"));
+        assertThat(life.replicator().view().peers())
+                .as("digest rounds go on")
+                .anyMatch(peer -> peer.digestResult().equals("equal"));
     }
 
     @Test

@@ -193,9 +193,11 @@ public final class Referee {
     }
 
     public boolean isAnyDeadHeld() {
-        return fleet.stream().filter(client -> !client.isAlive()).anyMatch(client -> lives().stream()
-                .anyMatch(life -> isHeldForSilence(life, client)
-                        || life.replica().expiry().heldHere().contains(client.key())));
+        return fleet.stream()
+                .filter(client -> !client.isAlive())
+                .anyMatch(client -> lives().stream()
+                        .anyMatch(life -> isHeldForSilence(life, client)
+                                || life.replica().expiry().heldHere().contains(client.key())));
     }
 
     private static boolean isHeldForSilence(NodeLife life, FleetClient client) {

@@ -399,8 +399,10 @@ final class Scenario {
                 "the override",
                 shown -> shown.status() == InstanceStatus.OUT_OF_SERVICE
                         && shown.overriddenStatus() == InstanceStatus.OUT_OF_SERVICE);
-        referee.everywhere(client, "the metadata", shown -> "calm"
-                .equals(shown.encoded().instance().metadata().get("note")));
+        referee.everywhere(
+                client,
+                "the metadata",
+                shown -> "calm".equals(shown.encoded().instance().metadata().get("note")));
         there.replica().clearStatus(client.key(), InstanceStatus.UP, OptionalLong.empty(), RequestOrigin.CLIENT);
         kernel.runFor(Duration.ofSeconds(3));
         referee.everywhere(

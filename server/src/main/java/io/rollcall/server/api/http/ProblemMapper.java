@@ -52,14 +52,13 @@ public final class ProblemMapper implements ExceptionMapper<Throwable>, Containe
     private static Response known(Response refusal) {
         Response.StatusType status = refusal.getStatusInfo();
         String allow = refusal.getHeaderString("Allow");
-        String detail =
-                switch (status.getStatusCode()) {
-                    case 404 -> "there is nothing at this path";
-                    case 405 -> "this path takes " + String.valueOf(allow).replace(",", ", ");
-                    case 400 -> "a header or a parameter cannot be read";
-                    case 503 -> "there was no answer in time; whether it was done is not known";
-                    default -> "the request cannot be answered as it is";
-                };
+        String detail = switch (status.getStatusCode()) {
+            case 404 -> "there is nothing at this path";
+            case 405 -> "this path takes " + String.valueOf(allow).replace(",", ", ");
+            case 400 -> "a header or a parameter cannot be read";
+            case 503 -> "there was no answer in time; whether it was done is not known";
+            default -> "the request cannot be answered as it is";
+        };
         Response problem = Problem.ofStatus(status.getStatusCode(), status.getReasonPhrase(), detail)
                 .response();
         return allow == null

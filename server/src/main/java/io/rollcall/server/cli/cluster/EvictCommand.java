@@ -192,12 +192,11 @@ public final class EvictCommand extends NodeCommand {
                                 .println(
                                         "rollcall: all healthy instances of " + name(app)
                                                 + " are at a silent or stopped node, so they are removed too when their leases expire"));
-        String advice =
-                switch (preview.silentNodes()) {
-                    case NONE, INCLUDED -> "";
-                    case NEEDS_ALL_NAMESPACES -> "add --all-namespaces";
-                    case FORBIDDEN -> "use a role operate without @";
-                };
+        String advice = switch (preview.silentNodes()) {
+            case NONE, INCLUDED -> "";
+            case NEEDS_ALL_NAMESPACES -> "add --all-namespaces";
+            case FORBIDDEN -> "use a role operate without @";
+        };
         if (!advice.isEmpty() && !preview.applications().isEmpty()) {
             console.err()
                     .println(

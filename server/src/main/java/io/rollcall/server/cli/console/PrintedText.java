@@ -18,12 +18,11 @@ public record PrintedText(String plain, Optional<Style> colour) {
 
     /** Returns the words for a status that has the name {@code name} in the API. */
     public static PrintedText status(String name) {
-        Style colour =
-                switch (name) {
-                    case "UP" -> Style.fg_green;
-                    case "DOWN" -> Style.fg_red;
-                    default -> Style.fg_yellow;
-                };
+        Style colour = switch (name) {
+            case "UP" -> Style.fg_green;
+            case "DOWN" -> Style.fg_red;
+            default -> Style.fg_yellow;
+        };
         return new PrintedText(Words.words(name), Optional.of(colour));
     }
 

@@ -39,8 +39,10 @@ record FileCheck(Config config) implements Check {
         open(found, this::openRaftFiles);
         open(found, () -> TlsFiles.trusted(config, Keys.RAFT_TRUSTED_FILE));
         open(found, () -> TlsFiles.trusted(config, Keys.EUREKA_PEERS_CERTIFICATES));
-        open(found, () -> config.get(Keys.EUREKA_PEERS_CREDENTIALS)
-                .ifPresent(file -> CredentialsFile.read(Keys.EUREKA_PEERS_CREDENTIALS.name(), file)));
+        open(
+                found,
+                () -> config.get(Keys.EUREKA_PEERS_CREDENTIALS)
+                        .ifPresent(file -> CredentialsFile.read(Keys.EUREKA_PEERS_CREDENTIALS.name(), file)));
         open(found, () -> checkDataDirectory(found));
         SECRET.forEach(key -> config.get(key).ifPresent(file -> checkReaders(key, file, found)));
         return found.isEmpty() ? List.of(Finding.ok("The files that settings name can be used.")) : found;

@@ -108,7 +108,12 @@ final class RegistryImport {
 
     record Printed(boolean dryRun, List<Named> imported, int alike, List<Named> left, List<Named> notImported) {}
 
-    record Named(String app, String id, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String why) {
+    record Named(
+            String app,
+            String id,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String why) {
         static List<Named> all(Map<InstanceKey, String> reasons) {
             return reasons.entrySet().stream()
                     .map(each -> new Named(each.getKey().app(), each.getKey().id(), each.getValue()))

@@ -47,12 +47,11 @@ record CheckWarnings(Console console) {
     }
 
     private void report(InstanceDocument.HealthCheck check, Map<String, String> metadata) {
-        boolean cannotRun =
-                switch (check.standing()) {
-                    case "REFUSED", "BROKEN" -> true;
-                    case "UNCHECKED" -> asksForCheck(metadata);
-                    default -> false;
-                };
+        boolean cannotRun = switch (check.standing()) {
+            case "REFUSED", "BROKEN" -> true;
+            case "UNCHECKED" -> asksForCheck(metadata);
+            default -> false;
+        };
         if (!cannotRun) {
             return;
         }

@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
  * @param chosen the namespace that the option or a URL names
  * @param ofVariable the namespace of {@code ROLLCALL_NAMESPACE}; null if a namespace is chosen
  */
-public record BackupConnection(NodeClient node, @Nullable Namespace chosen, @Nullable Namespace ofVariable) {
+public record BackupConnection(
+        NodeClient node,
+        @Nullable Namespace chosen,
+        @Nullable Namespace ofVariable) {
 
     static BackupConnection of(NodeAccess access, OptionValue at, Duration within) {
         NodeAccess typed = access.withoutDefaultNamespace();

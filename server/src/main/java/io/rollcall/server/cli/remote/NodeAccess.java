@@ -113,10 +113,13 @@ public record NodeAccess(
             return address(what, url);
         }
         RegistryAddress typed = RegistryAddress.parse(what, url);
-        return orWithSaved(new RegistryAddress(typed.typed(), typed.login().or(() -> ownNodes(environment).stream()
-                .filter(own -> own.isSameNode(typed))
-                .findFirst()
-                .flatMap(RegistryAddress::login))));
+        return orWithSaved(new RegistryAddress(
+                typed.typed(),
+                typed.login()
+                        .or(() -> ownNodes(environment).stream()
+                                .filter(own -> own.isSameNode(typed))
+                                .findFirst()
+                                .flatMap(RegistryAddress::login))));
     }
 
     /** Adds the scheme that people leave out. Credentials are sent in plain text only if the URL itself says http. */

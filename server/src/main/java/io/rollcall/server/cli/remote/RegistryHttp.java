@@ -236,18 +236,17 @@ public final class RegistryHttp {
         if (answer.problem() == ProblemCode.TLS_REQUIRED) {
             return new CommandFailedException(address + " speaks TLS: use https in place of http");
         }
-        String why =
-                switch (status) {
-                    case 401, 403 -> loginRefusal(address, answer);
-                    case 503, 429 -> "cannot answer now (" + status + "): is it starting? Try again in a while";
-                    case 406 -> "has no JSON (406), and this program reads nothing else";
-                    default ->
-                        status / 100 == 3
-                                ? "redirects (" + status + "), which is not followed: give the URL of the server itself"
-                                : status / 100 == 5
-                                        ? "failed (" + status + "): its log says why"
-                                        : "answers " + status + ": is it the URL that Eureka clients are given?";
-                };
+        String why = switch (status) {
+            case 401, 403 -> loginRefusal(address, answer);
+            case 503, 429 -> "cannot answer now (" + status + "): is it starting? Try again in a while";
+            case 406 -> "has no JSON (406), and this program reads nothing else";
+            default ->
+                status / 100 == 3
+                        ? "redirects (" + status + "), which is not followed: give the URL of the server itself"
+                        : status / 100 == 5
+                                ? "failed (" + status + "): its log says why"
+                                : "answers " + status + ": is it the URL that Eureka clients are given?";
+        };
         return new CommandFailedException(address + " " + why + (status == 503 ? answer.bodyExcerpt() : ""));
     }
 

@@ -10,7 +10,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of a node that the command line gives: flags by name of the key, and the file of {@code --config}. */
-public record GivenSettings(Map<String, String> flags, @Nullable Path file, Map<String, String> environment) {
+public record GivenSettings(
+        Map<String, String> flags, @Nullable Path file, Map<String, String> environment) {
     public GivenSettings with(Key<?> key, String value) {
         Map<String, String> changed = new LinkedHashMap<>(flags);
         changed.put(key.name(), value);
@@ -24,8 +25,9 @@ public record GivenSettings(Map<String, String> flags, @Nullable Path file, Map<
 
     /** Reads the file and the environment too, and applies the precedence. */
     public Config config() {
-        Optional<Path> read = Optional.ofNullable(file).or(() -> Optional.ofNullable(environment.get("ROLLCALL_CONFIG"))
-                .map(Path::of));
+        Optional<Path> read = Optional.ofNullable(file)
+                .or(() ->
+                        Optional.ofNullable(environment.get("ROLLCALL_CONFIG")).map(Path::of));
         return Features.resolve(read, environment, flags);
     }
 }

@@ -29,8 +29,10 @@ public final class ServeCommand extends SettingsCommand {
         NodeProcess.greet(config, node.port(), console.out());
         console.out().println("Data directory:  " + data);
         node.tls().loadNativeLibraries();
-        ProcessMemory.current().shortage().ifPresent(problem -> LoggerFactory.getLogger(ProcessMemory.class)
-                .warn("{} Add memory, or set {}", problem, ProcessMemory.ADVISED_OPTIONS));
+        ProcessMemory.current()
+                .shortage()
+                .ifPresent(problem -> LoggerFactory.getLogger(ProcessMemory.class)
+                        .warn("{} Add memory, or set {}", problem, ProcessMemory.ADVISED_OPTIONS));
         return NodeProcess.awaitExit();
     }
 

@@ -75,10 +75,13 @@ public record Addition(Path folder, SetupPlan before, SetupPlan all, boolean for
 
     /** Reads the settings of the first node whose folder has a usable file. */
     Optional<CopiedSettings> settings() {
-        boolean sharesMachine = added().stream().anyMatch(node -> all.nodes().stream()
-                .anyMatch(other -> !other.equals(node)
-                        && ((node.isLoopback() && other.isLoopback())
-                                || node.hosts().get(0).equals(other.hosts().get(0)))));
+        boolean sharesMachine = added().stream()
+                .anyMatch(node -> all.nodes().stream()
+                        .anyMatch(other -> !other.equals(node)
+                                && ((node.isLoopback() && other.isLoopback())
+                                        || node.hosts()
+                                                .get(0)
+                                                .equals(other.hosts().get(0)))));
         return before.nodes().stream()
                 .flatMap(node -> readSettings(folder.resolve(node.file(NodeConfig.FILE)), sharesMachine).stream())
                 .findFirst();

@@ -26,7 +26,9 @@ import org.jspecify.annotations.Nullable;
  * @param callers null if the application has no trouble, or if no node has named them
  */
 record OutageReport(
-        @Nullable VerdictDocument verdict, @Nullable OutageDocument outage, @Nullable CallersDocument callers) {
+        @Nullable VerdictDocument verdict,
+        @Nullable OutageDocument outage,
+        @Nullable CallersDocument callers) {
     private static final int MOST_PRINTED = 10;
 
     /**

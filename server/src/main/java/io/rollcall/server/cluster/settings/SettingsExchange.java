@@ -111,8 +111,9 @@ public final class SettingsExchange {
         boolean hasNewPeer = !asked.containsAll(running);
         if (!running.equals(asked)) {
             heard = running.stream().map(NodeId::name).collect(Collectors.toUnmodifiableSet());
-            ofPeers.keySet().removeIf(name -> view.nodes().stream()
-                    .noneMatch(known -> known.id().name().equals(name)));
+            ofPeers.keySet()
+                    .removeIf(name -> view.nodes().stream()
+                            .noneMatch(known -> known.id().name().equals(name)));
             asked = running;
         }
         Map<String, String> digests = accessDigests.get();

@@ -69,17 +69,14 @@ public final class NodeRules {
         if (explained.isPresent()) {
             return explained;
         }
-        Optional<String> what =
-                switch (String.valueOf(missing.link())) {
-                    case "DOWN" -> Optional.of(peer + " does not answer " + self + failure(cluster, missing.what()));
-                    // The other nodes rightly do not call a node that has given up its name.
-                    case "ONE_WAY" ->
-                        Optional.of(peer + " answers " + self + ", but never calls it")
-                                .filter(any -> !cluster.fenced());
-                    default ->
-                        Optional.of(
-                                "Node " + cluster.node() + " has no link to " + missing.what() + ": " + missing.why());
-                };
+        Optional<String> what = switch (String.valueOf(missing.link())) {
+            case "DOWN" -> Optional.of(peer + " does not answer " + self + failure(cluster, missing.what()));
+            // The other nodes rightly do not call a node that has given up its name.
+            case "ONE_WAY" ->
+                Optional.of(peer + " answers " + self + ", but never calls it").filter(any -> !cluster.fenced());
+            default ->
+                Optional.of("Node " + cluster.node() + " has no link to " + missing.what() + ": " + missing.why());
+        };
         return what.map(text -> Finding.problem(ended(text), lookAt(missing.hint())));
     }
 

@@ -39,10 +39,11 @@ public record AddressSources(List<Source> all) {
 
     /** Loopback and link-local addresses come first. */
     public Optional<Stranded> stranded(String hostName, String ipAddr) {
-        return stating(hostName, ipAddr).flatMap(source -> Stream.of(hostName, ipAddr)
-                .flatMap(host -> LocalAddress.of(host).filter(kind -> kind.isLeftBy(source.from())).stream()
-                        .map(kind -> new Stranded(host, kind, source.from())))
-                .min(Comparator.comparing(Stranded::kind)));
+        return stating(hostName, ipAddr)
+                .flatMap(source -> Stream.of(hostName, ipAddr)
+                        .flatMap(host -> LocalAddress.of(host).filter(kind -> kind.isLeftBy(source.from())).stream()
+                                .map(kind -> new Stranded(host, kind, source.from())))
+                        .min(Comparator.comparing(Stranded::kind)));
     }
 
     /** Names two machines that use the id, such as "10.0.3.7 and 10.0.3.8"; empty if nothing shows that there are two. */

@@ -241,20 +241,19 @@ public record Diagnosis(String cause, String next) {
                     "is not listed. Its last change was " + ago(last, now) + ": it " + last.says(),
                     "Look at the pod and its Service in Kubernetes.");
         }
-        String next =
-                switch (last.event()) {
-                    case "CANCELLED" ->
-                        last.says().startsWith(EntryHistory.REMOVED)
-                                ? "A persistent entry does not return by itself. If you still need it, add it again."
-                                : "Clients deregister their instance when they stop. It is listed again when its client registers.";
-                    case "REFUSED" -> afterRefusal(last.limit(), Namespace.of(key));
-                    case "ADDRESS_REFUSED" ->
-                        "Give its client an address in these networks, with eureka.instance.ip-address and"
-                                + " prefer-ip-address, or spring.cloud.nacos.discovery.ip. If the address is right, add its"
-                                + " network to addresses.allow at every node.";
-                    case "HIDDEN", "ORPHANED" -> NODE_GONE;
-                    default -> PROCESS_STOPPED;
-                };
+        String next = switch (last.event()) {
+            case "CANCELLED" ->
+                last.says().startsWith(EntryHistory.REMOVED)
+                        ? "A persistent entry does not return by itself. If you still need it, add it again."
+                        : "Clients deregister their instance when they stop. It is listed again when its client registers.";
+            case "REFUSED" -> afterRefusal(last.limit(), Namespace.of(key));
+            case "ADDRESS_REFUSED" ->
+                "Give its client an address in these networks, with eureka.instance.ip-address and"
+                        + " prefer-ip-address, or spring.cloud.nacos.discovery.ip. If the address is right, add its"
+                        + " network to addresses.allow at every node.";
+            case "HIDDEN", "ORPHANED" -> NODE_GONE;
+            default -> PROCESS_STOPPED;
+        };
         // Stages often use the same ids, so what happened here comes first.
         String namesake = elsewhere.isEmpty()
                 ? ""

@@ -18,7 +18,11 @@ import org.jspecify.annotations.Nullable;
  * @param neighbors the other applications that have lost instances on {@code host}, sorted
  */
 public record Outage(
-        int up, List<LostInstance> lost, @Nullable String host, @Nullable String zone, List<String> neighbors) {
+        int up,
+        List<LostInstance> lost,
+        @Nullable String host,
+        @Nullable String zone,
+        List<String> neighbors) {
     private static final int MOST_LISTED = 50;
     private static final int MOST_NAMED = 5;
 

@@ -126,14 +126,18 @@ public record PastEvent(
 
     /** An event in the output of {@code --json}. Only lists of several instances have the id. */
     public record Printed(
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String id,
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String id,
+
             String at,
             String node,
             String event,
             String says,
             @Nullable String by,
             int times,
-            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String address) {}
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String address) {}
 
     public Printed printed(@Nullable String shownId) {
         return new Printed(shownId, at.toString(), node, event, says, by.orElse(null), times, address);

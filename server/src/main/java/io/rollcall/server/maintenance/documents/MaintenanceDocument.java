@@ -53,7 +53,8 @@ public record MaintenanceDocument(
      *
      * @param problem why it is left out, is not ready, or still gets no calls
      */
-    public record Row(SelectionDocument.Located instance, @Nullable String problem) {}
+    public record Row(
+            SelectionDocument.Located instance, @Nullable String problem) {}
 
     public boolean has(State wanted) {
         return state.equals(wanted.name());

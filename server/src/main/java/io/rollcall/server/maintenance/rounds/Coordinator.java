@@ -199,8 +199,9 @@ public final class Coordinator implements Executor {
                                 LONGEST_DELIVERY,
                                 selection.request().ignoredNodes())
                         .thenApply(report -> report.unfinished(DeliveryTracker::isDone)))
-                .reduce((some, others) ->
-                        some.thenCombine(others, (first, second) -> Stream.concat(first.stream(), second.stream())
+                .reduce((some, others) -> some.thenCombine(
+                        others,
+                        (first, second) -> Stream.concat(first.stream(), second.stream())
                                 .distinct()
                                 .toList()))
                 .orElseThrow();

@@ -35,7 +35,12 @@ import org.jspecify.annotations.Nullable;
  * @param fault why the instance itself takes no calls, such as its status; null if it would take them
  * @param obstacle the other rule, override or weight that keeps it out; null if there is none
  */
-record Match(LiveInstance shown, long dirty, boolean isHeld, @Nullable String fault, @Nullable String obstacle) {
+record Match(
+        LiveInstance shown,
+        long dirty,
+        boolean isHeld,
+        @Nullable String fault,
+        @Nullable String obstacle) {
 
     /** Empty if the instance has gone. */
     static Optional<Match> of(InstanceKey key, List<RuleTarget> targets, MaintenanceParts node) {

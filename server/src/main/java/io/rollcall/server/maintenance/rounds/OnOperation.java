@@ -200,10 +200,12 @@ final class OnOperation implements Coordinator.Operation {
     }
 
     private CompletionStage<Progress> confirm() {
-        return coordinator.spread(targets).thenCompose(unconfirmed -> coordinator
-                .survey
-                .ask(new NodeSurvey.Asked(targets, List.of(), 0), coordinator)
-                .thenComposeAsync(answers -> judge(unconfirmed, answers), coordinator));
+        return coordinator
+                .spread(targets)
+                .thenCompose(unconfirmed -> coordinator
+                        .survey
+                        .ask(new NodeSurvey.Asked(targets, List.of(), 0), coordinator)
+                        .thenComposeAsync(answers -> judge(unconfirmed, answers), coordinator));
     }
 
     private CompletionStage<Progress> judge(List<String> unconfirmed, PeerAnswers<NodeSurvey.Said> answers) {

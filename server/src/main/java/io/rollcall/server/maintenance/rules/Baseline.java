@@ -28,7 +28,11 @@ public record Baseline(Map<StoredName, Counts> byApplication) {
      * @param newestDirty the newest lastDirtyTimestamp of all of them
      * @param processes a hash for each of them; null if one has named no process, or if there are too many
      */
-    public record Counts(int expected, int keptOut, long newestDirty, @Nullable Set<Integer> processes) {
+    public record Counts(
+            int expected,
+            int keptOut,
+            long newestDirty,
+            @Nullable Set<Integer> processes) {
         public static final Counts NONE = new Counts(0, 0, 0, null);
 
         private static final int MOST_PROCESSES = 64;
@@ -92,9 +96,14 @@ public record Baseline(Map<StoredName, Counts> byApplication) {
 
     /** Empty if no application has known processes. */
     Optional<String> processesText() {
-        String words = EncodedWords.join(applications().stream().flatMap(app -> Stream.ofNullable(of(app).processes)
-                .flatMap(hashes -> Stream.of(
-                        app, hashes.stream().sorted().map(Integer::toHexString).collect(Collectors.joining("."))))));
+        String words = EncodedWords.join(applications().stream()
+                .flatMap(app -> Stream.ofNullable(of(app).processes)
+                        .flatMap(hashes -> Stream.of(
+                                app,
+                                hashes.stream()
+                                        .sorted()
+                                        .map(Integer::toHexString)
+                                        .collect(Collectors.joining("."))))));
         return words.isEmpty() ? Optional.empty() : Optional.of(PROCESSES + words);
     }
 

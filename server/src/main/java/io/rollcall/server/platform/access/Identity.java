@@ -19,7 +19,11 @@ import org.jspecify.annotations.Nullable;
  * @param hasProof whether the caller has logged in with a token, a certificate or a sign-in
  * @param beforeExpiry null unless the caller has an expired token. It names the instances that the token keeps alive
  */
-public record Identity(String name, List<RoleGrant> grants, boolean hasProof, @Nullable Identity beforeExpiry) {
+public record Identity(
+        String name,
+        List<RoleGrant> grants,
+        boolean hasProof,
+        @Nullable Identity beforeExpiry) {
     public static final String EXPIRED =
             "the token has expired; within grace, it only keeps a listed instance alive, unchanged";
 

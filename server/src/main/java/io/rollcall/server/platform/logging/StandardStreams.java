@@ -41,7 +41,10 @@ public final class StandardStreams {
     private static QueuedOutput queued(PrintStream target, String name) {
         ThreadLoop writer = new ThreadLoop(name);
         return new QueuedOutput(
-                target, writer::execute, writer::nanos, lines -> LoggerFactory.getLogger(StandardStreams.class)
+                target,
+                writer::execute,
+                writer::nanos,
+                lines -> LoggerFactory.getLogger(StandardStreams.class)
                         .warn(
                                 "{} lines were dropped, because {} was not read in time. Look at the process or disk that takes the log",
                                 lines,

@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param remote the remote that the request names as its data center; null for this one
  */
-record CatalogRequest(HttpRequestPacket request, Map<String, List<String>> parameters, @Nullable Namespace remote) {
+record CatalogRequest(
+        HttpRequestPacket request,
+        Map<String, List<String>> parameters,
+        @Nullable Namespace remote) {
 
     private static final String NAMESPACE_HEADER = "X-Consul-Namespace";
     private static final String PARTITION_HEADER = "X-Consul-Partition";

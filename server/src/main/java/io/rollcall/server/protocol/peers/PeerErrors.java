@@ -34,12 +34,11 @@ final class PeerErrors {
             Duration retryAfter = retryAfter(answer.header("Retry-After"));
             return new PeerReply.Busy(retryAfter, "it is there and cannot answer now (" + status + ")");
         }
-        PeerReply.Failed failed =
-                switch (status) {
-                    case 401 -> unauthorized(answer);
-                    case 403 -> forbidden(answer);
-                    default -> failed(Cause.OTHER, why(status));
-                };
+        PeerReply.Failed failed = switch (status) {
+            case 401 -> unauthorized(answer);
+            case 403 -> forbidden(answer);
+            default -> failed(Cause.OTHER, why(status));
+        };
         return said.isEmpty() ? failed : failed(failed.cause(), failed.why() + " It says: " + said);
     }
 

@@ -17,7 +17,11 @@ import org.jspecify.annotations.Nullable;
 public record VersionResource(String node) {
 
     record VersionDocument(
-            String version, String java, String node, @Nullable String commit, @Nullable String commitDate) {}
+            String version,
+            String java,
+            String node,
+            @Nullable String commit,
+            @Nullable String commitDate) {}
 
     @GET
     @RoutePolicy(role = Role.READ, scope = Scope.ANY, pool = WorkerPool.READS)

@@ -30,12 +30,11 @@ final class ElementNames {
 
     private static String unescaped(MatchResult found) {
         String escape = found.group();
-        char unit =
-                switch (escape.charAt(1)) {
-                    case '_' -> '_';
-                    case '-' -> '$';
-                    default -> (char) HexFormat.fromHexDigits(escape, 2, escape.length());
-                };
+        char unit = switch (escape.charAt(1)) {
+            case '_' -> '_';
+            case '-' -> '$';
+            default -> (char) HexFormat.fromHexDigits(escape, 2, escape.length());
+        };
         return Matcher.quoteReplacement(String.valueOf(unit));
     }
 

@@ -46,8 +46,9 @@ public final class CheckAdmission {
     public CompletableFuture<Optional<String>> refusal(@Nullable Instance before, Instance after) {
         CheckPlan plan = settings.enabled() ? CheckPlan.of(after, settings.rules()) : CheckPlan.OFF;
         if (plan instanceof CheckPlan.Checked checked) {
-            return addresses(checked).thenApply(found -> refusal(checked, found)
-                    .filter(why -> !wasRefused(planOf(before), checked, found)));
+            return addresses(checked)
+                    .thenApply(found ->
+                            refusal(checked, found).filter(why -> !wasRefused(planOf(before), checked, found)));
         }
         CheckPlan.Unchecked unchecked = (CheckPlan.Unchecked) plan;
         // Settings alone ask for no check. They may wait for a rule.

@@ -91,7 +91,8 @@ public final class CheckScheduler {
     private final Map<String, Long> counters = new ConcurrentHashMap<>();
 
     /** @param found the addresses of the entry's host; null until they have been looked up */
-    private record ScheduledDial(EntryCheck entry, long number, @Nullable List<InetAddress> found) {}
+    private record ScheduledDial(
+            EntryCheck entry, long number, @Nullable List<InetAddress> found) {}
 
     /** @param readyNodes names of the nodes that share the checks; called before each dial, so it must not block */
     public CheckScheduler(

@@ -214,14 +214,13 @@ public final class InstanceHistory {
 
     /** Records that a limit refused a registration. */
     public void refused(InstanceKey key, Limit limit, String author) {
-        String says =
-                switch (limit) {
-                    case INSTANCES -> "could not register, because the registry is full";
-                    case NAMESPACE_INSTANCES -> "could not register, because its namespace is full";
-                    case NAMESPACE_HEAP -> "could not register, because the remaining heap budget is reserved";
-                    case NAMESPACES -> "could not register, because the registry has too many namespaces";
-                    case HEAP -> "could not register, because the heap budget is full";
-                };
+        String says = switch (limit) {
+            case INSTANCES -> "could not register, because the registry is full";
+            case NAMESPACE_INSTANCES -> "could not register, because its namespace is full";
+            case NAMESPACE_HEAP -> "could not register, because the remaining heap budget is reserved";
+            case NAMESPACES -> "could not register, because the registry has too many namespaces";
+            case HEAP -> "could not register, because the heap budget is full";
+        };
         add(key, new InstanceEvent(now(), EventType.REFUSED, says, author, null, 1, new EventDetail.Refusal(limit)));
     }
 

@@ -25,8 +25,9 @@ public record Holds(Map<StoredName, HeldIds> byApplication) {
     }
 
     public Stream<InstanceKey> keys() {
-        return byApplication.entrySet().stream().flatMap(each -> each.getValue().all().stream()
-                .map(id -> new InstanceKey(each.getKey().text(), id)));
+        return byApplication.entrySet().stream()
+                .flatMap(each -> each.getValue().all().stream()
+                        .map(id -> new InstanceKey(each.getKey().text(), id)));
     }
 
     /** Empty unless the instance is held. */

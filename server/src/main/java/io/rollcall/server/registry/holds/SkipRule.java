@@ -133,12 +133,11 @@ final class SkipRule {
 
     private void advanceWait(String id, Held held, int heldInGroup, long nanos) {
         int renewing = groups.renewing(held.group());
-        boolean mayWait =
-                switch (skipping) {
-                    case AT_ONCE -> true;
-                    case ON -> renewing > 0 && 2 * renewing >= groups.living(held.group()) + heldInGroup;
-                    case CUT_OFF, NEVER -> false;
-                };
+        boolean mayWait = switch (skipping) {
+            case AT_ONCE -> true;
+            case ON -> renewing > 0 && 2 * renewing >= groups.living(held.group()) + heldInGroup;
+            case CUT_OFF, NEVER -> false;
+        };
         if (!mayWait || held.reason().isConclusive()) {
             waitingSince.remove(id);
         } else if (nanos - waitingSince.computeIfAbsent(id, first -> nanos) >= waitNanos(held)

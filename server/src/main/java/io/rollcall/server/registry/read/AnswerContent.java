@@ -39,9 +39,12 @@ record AnswerContent(String version, StatusCounts counts, List<Row> rows) {
         return ofIndex(
                 FULL_VERSION,
                 index,
-                row -> new Row(index.versionOfRow(row), null, () -> index.inRow(row).stream()
-                        .map(ApplicationView::blocks)
-                        .toList()));
+                row -> new Row(
+                        index.versionOfRow(row),
+                        null,
+                        () -> index.inRow(row).stream()
+                                .map(ApplicationView::blocks)
+                                .toList()));
     }
 
     static AnswerContent delta(RegistryView view) {

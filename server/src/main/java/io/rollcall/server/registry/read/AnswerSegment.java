@@ -16,7 +16,11 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared or changed
 record AnswerSegment(
-        List<Object> content, @Nullable Ending before, Ending ending, byte[] bytes, @Nullable Deflated deflated) {
+        List<Object> content,
+        @Nullable Ending before,
+        Ending ending,
+        byte[] bytes,
+        @Nullable Deflated deflated) {
 
     /** The heap of this record, its ending and their objects, without the elements of the array and the list. */
     private static final int OVERHEAD_BYTES = 200;

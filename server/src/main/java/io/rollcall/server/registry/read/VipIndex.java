@@ -45,9 +45,11 @@ record VipIndex(DerivedCache<Namespace, NameIndex<Boolean>> cache) {
     }
 
     private NameIndex<Boolean> index(Namespace namespace, ApplicationIndex applications) {
-        return cache.get(namespace, applications, grant -> Objects.requireNonNullElseGet(
-                        cache.last(namespace), NameIndex::<Boolean>empty)
-                .updated(applications, grant, name -> otherVips(applications.get(name), grant)));
+        return cache.get(
+                namespace,
+                applications,
+                grant -> Objects.requireNonNullElseGet(cache.last(namespace), NameIndex::<Boolean>empty)
+                        .updated(applications, grant, name -> otherVips(applications.get(name), grant)));
     }
 
     private static NameIndex.@Nullable Names<Boolean> otherVips(@Nullable ApplicationView application, Grant grant) {

@@ -106,8 +106,11 @@ final class ListFormat {
      * @param saved null for a removal, and if the reader skips instances
      * @param records null if the key has none, or the file has none
      */
-    record Entry(InstanceKey key, @Nullable SavedInstance saved, boolean isListed, @Nullable String records)
-            implements Item {}
+    record Entry(
+            InstanceKey key,
+            @Nullable SavedInstance saved,
+            boolean isListed,
+            @Nullable String records) implements Item {}
 
     /** Writes entries. It saves the end of a long lease as a time, so that it stays right while the node runs on. */
     record Output(DataOutputStream out, long nowMillis) {

@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the application's name without the namespace
  */
-public record ApplicationChange(String name, @Nullable ApplicationView before, @Nullable ApplicationView now) {
+public record ApplicationChange(
+        String name,
+        @Nullable ApplicationView before,
+        @Nullable ApplicationView now) {
     /**
      * The ids of the instances that differ. Removals come last, so that a watcher's list is never empty while a
      * failover arrives in several frames.

@@ -27,7 +27,9 @@ public record RegistryView(long version, ApplicationIndex applications, RecentCh
      * the deltas. A component is null if it would have no instances.
      */
     public record Part(
-            @Nullable ApplicationView listed, @Nullable ApplicationView gone, @Nullable ApplicationView changed) {
+            @Nullable ApplicationView listed,
+            @Nullable ApplicationView gone,
+            @Nullable ApplicationView changed) {
         public static final Part NONE = new Part(null, null, null);
 
         public boolean isEmpty() {

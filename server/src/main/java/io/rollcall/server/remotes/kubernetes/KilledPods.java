@@ -57,8 +57,9 @@ public final class KilledPods implements KubernetesPolls.Receiver {
     private List<Application> withKilled(List<Application> present) {
         Map<String, List<RegisteredInstance>> all = new TreeMap<>();
         present.forEach(application -> all.put(application.name(), new ArrayList<>(application.instances())));
-        killed.values().removeIf(each -> all.getOrDefault(each.pod.app(), List.of()).stream()
-                .anyMatch(listed -> replaces(listed.instance(), each.pod)));
+        killed.values()
+                .removeIf(each -> all.getOrDefault(each.pod.app(), List.of()).stream()
+                        .anyMatch(listed -> replaces(listed.instance(), each.pod)));
         for (Killed each : killed.values()) {
             all.computeIfAbsent(each.pod.app(), first -> new ArrayList<>())
                     .add(new RegisteredInstance(each.pod, Registration.NONE));

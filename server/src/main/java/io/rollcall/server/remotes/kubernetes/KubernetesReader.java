@@ -112,8 +112,10 @@ public final class KubernetesReader {
         slices.forEach(page -> page.addItemsTo(checksum));
         services.forEach(page -> page.addItemsTo(checksum));
         checksum.update(unread.toString().getBytes(StandardCharsets.UTF_8));
-        return new Reading(checksum.getValue(), () -> new ServiceMapping(source, maxBytes)
-                .map(items(services, KubernetesService.class), items(slices, EndpointSlice.class), unread));
+        return new Reading(
+                checksum.getValue(),
+                () -> new ServiceMapping(source, maxBytes)
+                        .map(items(services, KubernetesService.class), items(slices, EndpointSlice.class), unread));
     }
 
     private record OpenRequest(NamespaceLists lists, Supplier<Answer> answer) {}

@@ -93,8 +93,9 @@ final class KubernetesService {
      */
     Optional<NamedPort> portOfSlice(List<NamedPort> offered) {
         Optional<NamedPort> chosen = annotatedPort.isEmpty()
-                ? named("http", offered).or(() -> named("https", offered)).or(() -> ownPort()
-                        .flatMap(own -> named(own.name, offered)))
+                ? named("http", offered)
+                        .or(() -> named("https", offered))
+                        .or(() -> ownPort().flatMap(own -> named(own.name, offered)))
                 : named(annotatedPort, offered);
         return chosen.or(() -> ownPort().flatMap(any -> renamed(offered)));
     }
@@ -102,8 +103,9 @@ final class KubernetesService {
     /** Chooses among the ports of this Service. */
     Optional<NamedPort> ownPort() {
         return annotatedPort.isEmpty()
-                ? named("http", ports).or(() -> named("https", ports)).or(() -> ports.stream()
-                        .findFirst())
+                ? named("http", ports)
+                        .or(() -> named("https", ports))
+                        .or(() -> ports.stream().findFirst())
                 : named(annotatedPort, ports);
     }
 

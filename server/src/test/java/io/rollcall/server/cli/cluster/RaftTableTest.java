@@ -25,9 +25,7 @@ class RaftTableTest {
 
     @Test
     void each_member_has_its_role_reachability_and_lag() {
-        assertThat(
-                        printed(
-                                """
+        assertThat(printed("""
                 {"state":"RUNNING","why":null,"self":"b","leader":"a","entries":214,"staleBecause":null,"members":[
                   {"name":"a","address":"10.0.0.5:9761","role":"LEADER","reachable":true,"lag":0},
                   {"name":"b","address":"10.0.0.6:9761","role":"FOLLOWER","reachable":true,"lag":12},
@@ -44,18 +42,14 @@ class RaftTableTest {
 
     @Test
     void what_an_earlier_release_does_not_say_is_unknown() {
-        assertThat(
-                        printed(
-                                """
+        assertThat(printed("""
                 {"state":"RUNNING","self":"a","leader":"a","members":[{"name":"a","address":null},{"name":"b"}]}"""))
                 .endsWith("a       -        leader  -          -", "b       -        -       -          -");
     }
 
     @Test
     void a_member_with_other_entries_is_named() {
-        assertThat(
-                        printed(
-                                """
+        assertThat(printed("""
                 {"state":"RUNNING","self":"a","leader":"a","members":[
                   {"name":"a","comparison":"SAME"},{"name":"b","comparison":"DIFFERENT"}]}"""))
                 .filteredOn(line -> line.contains("differ"))
@@ -65,9 +59,7 @@ class RaftTableTest {
 
     @Test
     void a_node_without_a_leader_gives_the_reason() {
-        assertThat(
-                        printed(
-                                """
+        assertThat(printed("""
                 {"state":"RUNNING","why":"b does not answer","self":"a","leader":null,"entries":1}"""))
                 .containsExactly(
                         "Node a knows no leader. Persistent entries: 1.",

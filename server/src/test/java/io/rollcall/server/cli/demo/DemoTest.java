@@ -200,10 +200,12 @@ class DemoTest {
     void each_host_has_several_applications_on_different_ports() {
         var byHost = SampleFleet.instances().stream().collect(Collectors.groupingBy(Instance::hostName));
 
-        assertThat(byHost.values()).hasSize(9).allSatisfy(instances -> assertThat(instances)
-                .extracting(Instance::port)
-                .hasSizeGreaterThan(3)
-                .doesNotHaveDuplicates());
+        assertThat(byHost.values())
+                .hasSize(9)
+                .allSatisfy(instances -> assertThat(instances)
+                        .extracting(Instance::port)
+                        .hasSizeGreaterThan(3)
+                        .doesNotHaveDuplicates());
     }
 
     @Test

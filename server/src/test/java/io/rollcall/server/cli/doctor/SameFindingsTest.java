@@ -87,12 +87,9 @@ class SameFindingsTest {
     @Test
     void an_unreachable_member_of_three_is_a_note_and_keeps_exit_code_0() {
         try (PatientMock member = new PatientMock()) {
-            member.stubFor(get(anyUrl())
-                    .willReturn(okJson(
-                                    """
+            member.stubFor(get(anyUrl()).willReturn(okJson("""
                     {"node":"a","ready":true,"mesh":{"summary":"whole"},"configuration":{},"state":"RUNNING","self":"a",
-                     "leader":"a","members":[{"name":"a"},{"name":"b"},{"name":"c","reachable":false}]}""")
-                            .withHeader("Date", "Tue, 1 Jul 2008 10:00:00 GMT")));
+                     "leader":"a","members":[{"name":"a"},{"name":"b"},{"name":"c","reachable":false}]}""").withHeader("Date", "Tue, 1 Jul 2008 10:00:00 GMT")));
             String sentence = "Node a cannot reach the Raft port of c.";
 
             assertThat(CommandRun.of("doctor", "--at", member.baseUrl())

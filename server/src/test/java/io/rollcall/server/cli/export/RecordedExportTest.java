@@ -78,10 +78,7 @@ class RecordedExportTest {
             export.await(
                     () -> assertThat(nacos.received("ClientDetectionResponse")).hasSize(2));
 
-            assertThat(nacos.received(BATCH).get(0))
-                    .isEqualTo(
-                            JsonText.read(
-                                    """
+            assertThat(nacos.received(BATCH).get(0)).isEqualTo(JsonText.read("""
                     {"namespace":"public","groupName":"DEFAULT_GROUP","serviceName":"shop","type":"batchRegisterInstance",
                      "instances":[{"instanceId":"127.0.0.1#1#DEFAULT#DEFAULT_GROUP@@shop#rollcall.copy","ip":"127.0.0.1","port":1,
                        "weight":1.0,"healthy":true,"enabled":true,"ephemeral":true,"clusterName":"DEFAULT",

@@ -22,8 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DrainCommandTest {
-    private static final String BEHIND =
-            """
+    private static final String BEHIND = """
             {"complete":false,"watchers":10,"behind":2,"pollers":0,"slowestPollMillis":0,
              "nodes":[{"name":"a","state":"TELLING"},{"name":"b","state":"UNANSWERED"}]}""";
 

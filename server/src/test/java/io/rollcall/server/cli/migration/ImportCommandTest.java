@@ -315,14 +315,16 @@ class ImportCommandTest {
             Instance down = instance("ORDERS", "p").withStatus(InstanceStatus.DOWN);
             List.of(instance, down).forEach(isPersistent ? source::persist : source::register);
             String weight = "/eureka/apps/ORDERS/%s/metadata?rollcall.weight=%s";
-            List.of("o", "p").forEach(id -> source.send("PUT", weight.formatted(id, "0"), "")
-                    .expect(200));
+            List.of("o", "p")
+                    .forEach(id ->
+                            source.send("PUT", weight.formatted(id, "0"), "").expect(200));
 
             CommandRun.of("import", "--from", source.url(), "--to", node.url()).expect(0);
             assertThat(shownStatus(instance)).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
 
-            List.of("o", "p").forEach(id -> node.send("PUT", weight.formatted(id, "none"), "")
-                    .expect(200));
+            List.of("o", "p")
+                    .forEach(id ->
+                            node.send("PUT", weight.formatted(id, "none"), "").expect(200));
             assertThat(shownStatus(instance)).isEqualTo(InstanceStatus.UP);
             assertThat(shownStatus(down)).isEqualTo(InstanceStatus.DOWN);
         }

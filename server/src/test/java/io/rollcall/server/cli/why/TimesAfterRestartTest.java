@@ -44,8 +44,9 @@ class TimesAfterRestartTest {
     }
 
     private void assertTrueTimes(LocalNode node) {
-        cluster.time.passUntil("the instance is listed", () -> node.get("/eureka/apps/ORDERS/o-1")
-                .isGood());
+        cluster.time.passUntil(
+                "the instance is listed",
+                () -> node.get("/eureka/apps/ORDERS/o-1").isGood());
         node.put("/eureka/apps/ORDERS/o-1?lastDirtyTimestamp=" + ORDER.lastDirtyTimestamp())
                 .expect(200);
         cluster.passSecond();

@@ -147,8 +147,7 @@ class WhyCommandTest {
 
     @Test
     void the_node_that_made_a_change_tells_its_time_and_author() {
-        String event =
-                """
+        String event = """
                 {"at":"2026-01-01T00:00:0%sZ","event":"STATUS_SET","says":"was set to DOWN","by":%s,"node":"b",
                  "write":%s,"times":1}""";
         String history = "{\"node\":\"%s\",\"since\":\"2026-01-01T00:00:00Z\",\"events\":[%s]}";
@@ -171,14 +170,9 @@ class WhyCommandTest {
     void an_expired_instance_is_explained_by_what_holds_it() {
         InstanceFacts facts = new InstanceFacts(
                 read(InstanceDocument.class, "{'mode':'ephemeral','status':'UP','stated':'UP','instance':{}}"),
-                read(
-                        ListedInstance.class,
-                        "{'mode':'ephemeral'}",
-                        """
+                read(ListedInstance.class, "{'mode':'ephemeral'}", """
                         {"registeredAt":"2026-01-01T00:00:00Z","renewedSecondsAgo":300,"leaseSecondsLeft":0,"held":true}"""));
-        ProtectionDocument protection = read(
-                ProtectionDocument.class,
-                """
+        ProtectionDocument protection = read(ProtectionDocument.class, """
                 {"reason":"too many at once","silentNodes":[
                   {"reason":"node b is silent","held":[{"app":"SHOP","id":"s-1"}]}]}""");
 
@@ -239,10 +233,7 @@ class WhyCommandTest {
 
     @Test
     void a_missing_instance_may_be_hidden_or_behind_a_missing_link() {
-        ClusterDocument cluster = read(
-                ClusterDocument.class,
-                "{'node':'a','configuration':{}}",
-                """
+        ClusterDocument cluster = read(ClusterDocument.class, "{'node':'a','configuration':{}}", """
                 {"nodes":[{"name":"a","hidden":0},{"name":"b","hidden":4}],
                  "mesh":{"missing":[{"what":"http://c:1","look":"the key peers of node a"}]}}""");
 

@@ -34,10 +34,11 @@ class SettingsExchangeTest {
 
     private void assertDifferencesAtEachNode(int count) {
         cluster.time.pass(Duration.ofSeconds(15));
-        assertThat(cluster.nodes()).allSatisfy(node -> assertThat(
-                        node.get("/metrics").text().lines().filter(line -> line.startsWith(GAUGE)))
-                .as("%s", node.node.notInEffect(any -> true))
-                .containsExactly(GAUGE + count + ".0"));
+        assertThat(cluster.nodes())
+                .allSatisfy(
+                        node -> assertThat(node.get("/metrics").text().lines().filter(line -> line.startsWith(GAUGE)))
+                                .as("%s", node.node.notInEffect(any -> true))
+                                .containsExactly(GAUGE + count + ".0"));
     }
 
     @Test

@@ -37,10 +37,11 @@ record GoldenCase(String name, List<Consumer<RawHttp>> setup, Extent extent) {
 
     /** Adds the requests of other recordings to the set-up. */
     GoldenCase after(String... recordings) {
-        return then(http -> Stream.of(recordings).map(Recording::load).forEach(other -> assertThat(
-                        other.replay(http).status())
-                .as("setting up by %s", other.name())
-                .isEqualTo(other.reply().status())));
+        return then(http -> Stream.of(recordings)
+                .map(Recording::load)
+                .forEach(other -> assertThat(other.replay(http).status())
+                        .as("setting up by %s", other.name())
+                        .isEqualTo(other.reply().status())));
     }
 
     GoldenCase after(Request request) {

@@ -36,8 +36,9 @@ class GoldenReplayTest {
             tests.add(DynamicTest.dynamicTest(golden.name(), () -> replay(golden)));
         }
         if (ServerUnderTest.deviates()) {
-            tests.add(DynamicTest.dynamicTest("every deviation is used", () -> assertThat(used)
-                    .containsExactlyInAnyOrder(GoldenDeviation.values())));
+            tests.add(DynamicTest.dynamicTest(
+                    "every deviation is used",
+                    () -> assertThat(used).containsExactlyInAnyOrder(GoldenDeviation.values())));
         }
         return tests;
     }
@@ -154,9 +155,11 @@ class GoldenReplayTest {
 
     private static List<String> fieldNames(Tree tree) {
         List<String> names = new ArrayList<>();
-        tree.asBranch().fields().forEach((root, sections) -> sections.asBranch().fields().keySet().stream()
-                .map(section -> root + "." + section)
-                .forEach(names::add));
+        tree.asBranch()
+                .fields()
+                .forEach((root, sections) -> sections.asBranch().fields().keySet().stream()
+                        .map(section -> root + "." + section)
+                        .forEach(names::add));
         return names;
     }
 }

@@ -221,8 +221,9 @@ class ClusterGuideIT {
 
             startCluster();
             for (String name : List.of("b", "c")) {
-                Eventually.until(name + " waits to be added", () -> shell.outputs()
-                        .contains("run 'rollcall raft add " + name + "@"));
+                Eventually.until(
+                        name + " waits to be added",
+                        () -> shell.outputs().contains("run 'rollcall raft add " + name + "@"));
             }
             run(block("grow-join"));
 

@@ -154,8 +154,9 @@ class MigrationGuideIT {
         /** Checks that the watch detects a missing instance. */
         void assertTheWatchSees(String machine) {
             watch.expect(at(machine), Set.of("absent"));
-            Eventually.until("the watch reports the absent instance", () -> !watch.losses()
-                    .isEmpty());
+            Eventually.until(
+                    "the watch reports the absent instance",
+                    () -> !watch.losses().isEmpty());
         }
 
         void assertNeedsLogin(String node) {

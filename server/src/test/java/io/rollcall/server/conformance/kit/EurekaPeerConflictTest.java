@@ -74,8 +74,9 @@ class EurekaPeerConflictTest extends KitFixture {
 
         renewedWithConflict(overridden);
 
-        peer.await("the override arrives", () -> target.field(shop, "overriddenStatus")
-                .equals("OUT_OF_SERVICE"));
+        peer.await(
+                "the override arrives",
+                () -> target.field(shop, "overriddenStatus").equals("OUT_OF_SERVICE"));
         assertThat(target.field(shop, "status")).isEqualTo("OUT_OF_SERVICE");
     }
 

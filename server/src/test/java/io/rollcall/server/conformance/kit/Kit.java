@@ -79,8 +79,7 @@ final class Kit implements AutoCloseable {
                   Rollcall:            rollcall serve --eureka-peers %s
                   Spring Cloud Eureka: --eureka.client.service-url.defaultZone=%s
                                        --eureka.instance.hostname=localhost
-                (any host name but that of the kit's address; -Dkit.port=... chooses another port)"""
-                .formatted(target, peer.url(), peer.url());
+                (any host name but that of the kit's address; -Dkit.port=... chooses another port)""".formatted(target, peer.url(), peer.url());
     }
 
     @Override

@@ -280,15 +280,14 @@ final class OldPeer implements AutoCloseable {
         }
 
         private int apply(Item item) {
-            boolean known =
-                    switch (item.action()) {
-                        case REGISTER -> {
-                            stored.add(item.id());
-                            yield true;
-                        }
-                        case CANCEL -> stored.remove(item.id());
-                        case HEARTBEAT, STATUS_UPDATE, DELETE_STATUS_OVERRIDE -> stored.contains(item.id());
-                    };
+            boolean known = switch (item.action()) {
+                case REGISTER -> {
+                    stored.add(item.id());
+                    yield true;
+                }
+                case CANCEL -> stored.remove(item.id());
+                case HEARTBEAT, STATUS_UPDATE, DELETE_STATUS_OVERRIDE -> stored.contains(item.id());
+            };
             return known ? 200 : 404;
         }
     }

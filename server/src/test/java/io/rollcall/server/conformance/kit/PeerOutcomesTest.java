@@ -82,8 +82,9 @@ class PeerOutcomesTest extends KitFixture {
         target.register(brief);
         target.register(shop);
         peer.awaitAttempts(brief, 1);
-        peer.await("a batch with the one and without the other", () -> peer.batches().stream()
-                .anyMatch(batch -> batch.has(shop) && !batch.has(brief)));
+        peer.await(
+                "a batch with the one and without the other",
+                () -> peer.batches().stream().anyMatch(batch -> batch.has(shop) && !batch.has(brief)));
         peer.recovers();
         peer.awaitStored(shop);
         return brief;

@@ -53,8 +53,12 @@ sealed interface RandomWrite {
         }
     }
 
-    record Heartbeat(String app, String id, @Nullable String dirty, @Nullable String override, Way way)
-            implements RandomWrite {
+    record Heartbeat(
+            String app,
+            String id,
+            @Nullable String dirty,
+            @Nullable String override,
+            Way way) implements RandomWrite {
         @Override
         public Request request() {
             String path =
@@ -81,8 +85,13 @@ sealed interface RandomWrite {
     }
 
     /** Sets an override, or removes it and gives the status to go to. */
-    record ChangeStatus(boolean removes, String app, String id, @Nullable String value, @Nullable String dirty, Way way)
-            implements RandomWrite {
+    record ChangeStatus(
+            boolean removes,
+            String app,
+            String id,
+            @Nullable String value,
+            @Nullable String dirty,
+            Way way) implements RandomWrite {
         @Override
         public Request request() {
             String path = pathOf(app, id) + "/status" + query("value", value, "lastDirtyTimestamp", dirty);

@@ -95,9 +95,10 @@ final class OverlappingFaults {
 
     /** Ends the drained instance of each kind, and drains another one. Also replaces a client that never renews. */
     private static void changeEachKind(FaultRun run) {
-        run.writers().stream().filter(run.truth::isDrained).forEach(writer -> run.any(
-                        List.of(InstanceAction.REPLACE, InstanceAction.RESTART))
-                .run(run, writer));
+        run.writers().stream()
+                .filter(run.truth::isDrained)
+                .forEach(writer -> run.any(List.of(InstanceAction.REPLACE, InstanceAction.RESTART))
+                        .run(run, writer));
         InstanceAction.REPLACE.run(
                 run,
                 run.any(run.writers().stream()

@@ -65,8 +65,7 @@ class ChartRemoteTest {
     @ParameterizedTest
     @ValueSource(strings = {"remotes: {west: 'http://west'}", "remotes.west: 'http://west'"})
     void the_remote_is_added_to_the_configured_remotes(String others) throws IOException {
-        String values =
-                """
+        String values = """
                 kubernetesRemote:
                   {name: pods, namespaces: [shop, '010', shop], labels: [a=b, '!c'], shared: true, addresses: external, nodeHosts: [d]}
                 """;
@@ -91,12 +90,10 @@ class ChartRemoteTest {
             assertThat(Chart.render("", ACCOUNT).all(kind)).isEmpty();
         }
         assertThat(chart.first("Role").path("rules"))
-                .containsExactlyElementsOf(Chart.parse(
-                                """
+                .containsExactlyElementsOf(Chart.parse("""
                 - {apiGroups: [''], resources: [services], verbs: [list]}
                 - {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list]}
-                """)
-                        .objects());
+                """).objects());
         assertThat(chart.first("RoleBinding").path("subjects"))
                 .containsExactlyElementsOf(Chart.parse("{kind: ServiceAccount, name: finder, namespace: registry}")
                         .objects());
@@ -151,10 +148,7 @@ class ChartRemoteTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             serviceAccount.name= | set serviceAccount.create
             serviceAccount.name=default | set serviceAccount.create
             kubernetesRemote.namespaces={shop-*} | /kubernetesRemote/namespaces

@@ -18,8 +18,7 @@ final class KubernetesCluster implements AutoCloseable {
     private static final String SCRIPT = "src/test/kubernetes/cluster";
 
     /** The cluster's users cannot read the Maven repository in the home of root. */
-    private static final String COPY_CLASSES =
-            """
+    private static final String COPY_CLASSES = """
             mkdir "$STATE"/desk/{classes,jars}
             IFS=:
             for entry in $1; do
@@ -29,8 +28,7 @@ final class KubernetesCluster implements AutoCloseable {
             chmod -R a+rX "$STATE"/desk/{classes,jars}
             """;
 
-    private static final String DESCRIBE =
-            """
+    private static final String DESCRIBE = """
             kubectl get pods -A
             kubectl get events -A --field-selector type=Warning | tail -n 20
             tail -n 30 /var/log/pods/*/*/*.log
@@ -58,8 +56,7 @@ final class KubernetesCluster implements AutoCloseable {
 
     /** Builds and imports the image of an archive, and copies the archive to {@code TAG.tar.gz}. */
     void load(Path archive, String tag) {
-        String script =
-                """
+        String script = """
                 src/test/kubernetes/image target/images "$2" $3
                 $1 exec ctr -n k8s.io images import - <target/images/$3.tar
                 install -m 644 "$2" "$STATE/desk/$3.tar.gz"

@@ -36,8 +36,7 @@ class KubernetesIT {
             "helm upgrade rollcall rollcall-0.9.0/deploy/helm/rollcall --reset-then-reuse-values ";
 
     /** Four pods must fit on two processors. */
-    private static final String TEST_VALUES =
-            """
+    private static final String TEST_VALUES = """
             tls: {existingSecret: rollcall-tls}
             minReadySeconds: 1
             resources: {requests: {cpu: 300m, memory: 512Mi}, limits: {memory: 512Mi}}
@@ -46,16 +45,14 @@ class KubernetesIT {
             """;
 
     /** A password, and a remote in the form of release 7. */
-    private static final String TEST_SETTINGS =
-            """
+    private static final String TEST_SETTINGS = """
             settings:
               health.checks: ['UNUSED: http header=X-Key:sesame']
               remotes: {pods: kubernetes namespace=default}
             """;
 
     /** Does the work of cert-manager. */
-    private static final String CERTIFICATE =
-            """
+    private static final String CERTIFICATE = """
             new='openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 90'
             $new -subj /CN=ca -keyout ca.key -out ca.crt
             $new -subj /CN=rollcall -keyout tls.key -out tls.crt -CA ca.crt -CAkey ca.key -addext basicConstraints=CA:FALSE \\
@@ -63,8 +60,7 @@ class KubernetesIT {
             kubectl create secret generic rollcall-tls --from-file=tls.key,tls.crt,ca.crt
             """;
 
-    private static final String POD_WITH_TOKEN =
-            """
+    private static final String POD_WITH_TOKEN = """
             kubectl create serviceaccount billing
             kubectl create -f - <<END
             apiVersion: v1
@@ -89,8 +85,7 @@ class KubernetesIT {
             """;
 
     /** Writes 10 Services with 10 pods each into each of 50 namespaces. The pods' names and addresses contain $version. */
-    private static final String MANY_PODS =
-            """
+    private static final String MANY_PODS = """
             for team in {1..50}; do for app in {1..10}; do
               name=app-$team-$app
               metadata="{name: $name, namespace: team-$team, labels: {rollcall: 'true', kubernetes.io/service-name: $name}}"
@@ -243,13 +238,11 @@ class KubernetesIT {
         String eastValues = "settings: {remotes: {west: '" + west.url() + "'}, fallback: public=+pods west}\n";
         east.installWithHelm(eastValues);
         // These values make kubectl apply a Secret, and a Role in another namespace.
-        west.installWithKubectl(
-                """
+        west.installWithKubectl("""
                 settings: {remotes: {east: '%s'}, fallback: public=east, health.checks: ['UNUSED: http header=X-Key:sesame']}
                 serviceAccount: {create: true}
                 kubernetesRemote: {name: local, namespaces: [shop]}
-                """
-                        .formatted(east.url()));
+                """.formatted(east.url()));
         orders.deploy();
         west.await("/ns/local/eureka/apps", "ORDERS");
         orders.pods().forEach(pod -> east.await("/eureka/apps", pod));

@@ -12,8 +12,7 @@ final class MovedService {
     static final Guide GUIDE = new Guide("docs/kubernetes-services.md");
 
     /** The service borrows the Java runtime of Rollcall's image. */
-    private static final String CONTAINER =
-            """
+    private static final String CONTAINER = """
             image: registry.example.org/rollcall:new
             command: [/opt/java/bin/java, -Xmx32m, -cp, /classes, io.rollcall.server.deploy.kubernetes.OrdersService]
             resources: {requests: {cpu: 100m}}

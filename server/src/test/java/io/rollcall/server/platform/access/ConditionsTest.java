@@ -26,10 +26,7 @@ class ConditionsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             register@{ns}={app} sso:c=sa:{ns}:{app} | sa:Shop:orders      | register@shop=ORDERS
             register@{ns}={app} sso:c={app}.{ns}    | orders.shop         | register@shop=ORDERS
             register={app}, {app}-* sso:c={app}     | cart                | register=CART,CART-*
@@ -84,10 +81,7 @@ class ConditionsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             register={app} sso:sub=hidden        | the condition needs it too
             register={name} sso:sub=hidden{name} | the only placeholders
             read sso:sub={ns}-{app}              | a character between them

@@ -24,10 +24,7 @@ class AddressRulesTest {
     private static final String NORMAL = "prod=10.0.0.0/16, fd00:0:0:0:0:0:0:0/8; test-*=10.8.0.0/16, loopback";
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             prod   | shop.example    | 10.0.3.7          | 192.0.2.1 |
             prod   | shop.example    | 172.17.0.2        | 10.0.3.7  | 172.17.0.2
             prod   | 172.17.0.2      | 10.0.3.7          | 10.0.3.7  | 172.17.0.2
@@ -79,10 +76,7 @@ class AddressRulesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             10.0.0.0/8                      | is not NAMESPACE=NETWORKS
             fd00::/8                        | is not NAMESPACE=NETWORKS
             prod=                           | names no network

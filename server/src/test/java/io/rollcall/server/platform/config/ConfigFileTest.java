@@ -140,8 +140,7 @@ class ConfigFileTest {
 
     @Test
     void lines_of_keys_and_values_are_read_as_java_properties() throws IOException {
-        Map<String, RawValue> found = read(
-                """
+        Map<String, RawValue> found = read("""
                         ! ours
                         # für alle
 

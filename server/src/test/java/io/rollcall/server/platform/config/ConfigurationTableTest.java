@@ -16,8 +16,7 @@ import org.junit.jupiter.api.Test;
 class ConfigurationTableTest {
     private static final Path PAGE = Path.of("..", "docs", "configuration.md");
 
-    private static final String HEAD =
-            """
+    private static final String HEAD = """
             | Key | Default | Allowed | Shared | Meaning |
             |---|---|---|---|---|
             """;

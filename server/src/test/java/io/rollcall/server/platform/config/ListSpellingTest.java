@@ -67,8 +67,7 @@ class ListSpellingTest {
 
     @Test
     void a_named_entry_and_its_option_may_be_lists() throws IOException {
-        String entries =
-                """
+        String entries = """
                 remotes.old=[http://a:8848/nacos]
                 remotes.old.group=[SHOP,"BILLING"]
                 fallback.public=[west,old]

@@ -122,8 +122,7 @@ class SpellingsTest {
 
     @Test
     void words_count_in_any_letter_case() throws IOException {
-        Config config = fromFile(
-                """
+        Config config = fromFile("""
                 log: {level: WARN, format: Json}
                 access.anonymous: ALL
                 health.checks: 'DB: TCP port=1; WEB: None'

@@ -38,9 +38,7 @@ class UnknownKeysTest {
 
     @Test
     void each_property_of_a_eureka_server_gets_its_counterpart_or_is_not_needed() throws IOException {
-        Path file = Files.writeString(
-                folder.resolve("application.yml"),
-                """
+        Path file = Files.writeString(folder.resolve("application.yml"), """
                 server:
                   port: 8761
                 spring.profiles.include: [a, b]
@@ -74,8 +72,10 @@ class UnknownKeysTest {
                 .map(line -> line.replace("`", "").split(" ?\\| ?", -1))
                 .toList();
 
-        assertThat(rows).hasSizeGreaterThan(10).allSatisfy(row -> assertThat(row[1].split(", ", -1))
-                .allSatisfy(property ->
-                        assertThat(EurekaProperties.advice(property)).contains(row[2])));
+        assertThat(rows)
+                .hasSizeGreaterThan(10)
+                .allSatisfy(row -> assertThat(row[1].split(", ", -1))
+                        .allSatisfy(property ->
+                                assertThat(EurekaProperties.advice(property)).contains(row[2])));
     }
 }

@@ -40,8 +40,7 @@ class HttpApiPageTest {
     private static final Path PAGE = Path.of("..", "docs", "http-api.md");
     private static final Pattern ROW = Pattern.compile("^\\| `([A-Z]+ /\\S+)` \\|.*$", Pattern.MULTILINE);
     private static final Path REQUESTS = Path.of("src", "test", "resources", "one-request-for-each-route.txt");
-    private static final String INSTANCE =
-            """
+    private static final String INSTANCE = """
             {"instance": {"instanceId": "shop-1", "app": "SHOP", "hostName": "10.0.0.9", "ipAddr": "10.0.0.9",
               "status": "UP", "vipAddress": "shop", "port": {"$": 8080, "@enabled": "true"},
               "dataCenterInfo": {"@class": "com.netflix.appinfo.InstanceInfo$DefaultDataCenterInfo", "name": "MyOwn"}}}

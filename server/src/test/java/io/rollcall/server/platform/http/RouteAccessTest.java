@@ -26,8 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @SuppressWarnings("NullAway.Init") // set before all tests
 class RouteAccessTest {
     /** Every route, with the query of its request. A new one must be listed here. HEAD is like GET. */
-    private static final List<Request> REQUESTS =
-            """
+    private static final List<Request> REQUESTS = """
             anyone   GET /actuator/health
             anyone   GET /actuator/health/liveness
             anyone   GET /actuator/health/readiness
@@ -121,10 +120,7 @@ class RouteAccessTest {
             admin    DELETE /api/v1/raft/members/{name}
             peer     * /replication/v1/hello
             peer     * /replication/{rest}
-            """
-                    .lines()
-                    .map(Request::read)
-                    .toList();
+            """.lines().map(Request::read).toList();
 
     private static final List<String> CALLERS =
             List.of("anonymous", "read", "own", "other", "operate", "eureka", "admin");
@@ -318,8 +314,9 @@ class RouteAccessTest {
             LocalNode secured, LocalNode open, Request request, String method, String header, String kind) {
         Map<String, Function<RawRequest, HttpAnswer>> clients = new HashMap<>();
         for (String name : ROLES.keySet()) {
-            clients.put(name, raw -> raw.header("Authorization", AccessList.basic(name))
-                    .sendTo(secured));
+            clients.put(
+                    name,
+                    raw -> raw.header("Authorization", AccessList.basic(name)).sendTo(secured));
         }
         assertAnswers(secured, open, request.raw(method, header), kind, clients);
     }

@@ -28,9 +28,7 @@ class IssuerSettingTest {
         for (String name : List.of("secret", "token", "keys.json")) {
             Files.createFile(folder.resolve(name));
         }
-        Path file = Files.writeString(
-                folder.resolve("rollcall.yaml"),
-                """
+        Path file = Files.writeString(folder.resolve("rollcall.yaml"), """
                 access.file: access
                 issuers:
                   company:
@@ -61,10 +59,7 @@ class IssuerSettingTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             https://a.test | entry 1
             a=audience=b | no URL
             a=https://a.test | no audience

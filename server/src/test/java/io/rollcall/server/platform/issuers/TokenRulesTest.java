@@ -136,12 +136,13 @@ class TokenRulesTest {
             tokens.add(encoded(json) + good.substring(good.indexOf('.')));
             tokens.add(good.replaceFirst("\\..*\\.", "." + encoded(json) + "."));
         }
-        assertThat(tokens).allSatisfy(token -> assertThat(kube.issuers()
-                        .check(token, InetAddress.getLoopbackAddress())
-                        .join())
-                .isInstanceOf(TokenResult.Invalid.class)
-                .asString()
-                .doesNotContain("eyJ"));
+        assertThat(tokens)
+                .allSatisfy(token -> assertThat(kube.issuers()
+                                .check(token, InetAddress.getLoopbackAddress())
+                                .join())
+                        .isInstanceOf(TokenResult.Invalid.class)
+                        .asString()
+                        .doesNotContain("eyJ"));
     }
 
     @Test

@@ -70,10 +70,7 @@ class JsonLinesTest {
                 .startsWith("java.io.IOException: disk full")
                 .contains("JsonLinesTest");
         ((com.fasterxml.jackson.databind.node.ObjectNode) line).remove("exception");
-        assertThat(line)
-                .isEqualTo(
-                        JsonText.read(
-                                """
+        assertThat(line).isEqualTo(JsonText.read("""
                 {"time":"2026-03-01T12:00:00.250Z","level":"WARN","logger":"io.rollcall.Example","thread":"watches",
                 "message":"refused it","status":401,"name":"orders"}"""));
     }

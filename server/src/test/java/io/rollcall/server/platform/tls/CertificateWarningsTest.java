@@ -108,9 +108,11 @@ class CertificateWarningsTest {
                 Files.readAllBytes(authority.issue("new", "ip:10.0.0.2", 300).certificate()));
         used.refresh();
 
-        assertThat(warnings.find()).hasSize(2).allSatisfy(warning -> assertThat(warning)
-                .contains("certificates-file: the certificate in use ends on " + end)
-                .contains("because " + file + " has no certificate of the private key"));
+        assertThat(warnings.find())
+                .hasSize(2)
+                .allSatisfy(warning -> assertThat(warning)
+                        .contains("certificates-file: the certificate in use ends on " + end)
+                        .contains("because " + file + " has no certificate of the private key"));
         assertThat(warnings.raftEnd()).contains(end);
 
         Files.write(old.certificate(), before);

@@ -60,8 +60,10 @@ public record LedgerEntry(String id, int number) {
 
     /** Cancels the entry as soon as the node accepts that. */
     public void awaitCancel(ShowsInstances at) {
-        Eventually.until(at + " cancels " + this, () -> List.of(200, 404)
-                .contains(cancel(at, ShowsInstances.PATIENCE).status()));
+        Eventually.until(
+                at + " cancels " + this,
+                () -> List.of(200, 404)
+                        .contains(cancel(at, ShowsInstances.PATIENCE).status()));
     }
 
     /** Checks that an answer refuses a request for now, and gives the reason. */

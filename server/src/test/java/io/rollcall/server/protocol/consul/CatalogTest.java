@@ -73,9 +73,7 @@ class CatalogTest {
         String text = node.get("/v1/health/service/shop?tag=zone-east").text();
 
         assertThat(JsonText.read(text.replaceFirst("\"UP [0-9a-f]+\"", "\"UP\"")))
-                .isEqualTo(
-                        JsonText.read(
-                                """
+                .isEqualTo(JsonText.read("""
                 [{"Node": {"Node": "10.0.0.1", "Address": "10.0.0.1", "Datacenter": "dc1"},
                   "Service": {"ID": "a", "Service": "shop", "Address": "10.0.0.1", "Port": 8001,
                     "Tags": ["secure", "zone-east", "traefik.enable=true"],
@@ -205,10 +203,7 @@ class CatalogTest {
 
     @Test
     void the_catalog_lists_a_service_with_flat_fields() {
-        assertThat(node.json("/v1/catalog/service/shop?ns=dev"))
-                .isEqualTo(
-                        JsonText.read(
-                                """
+        assertThat(node.json("/v1/catalog/service/shop?ns=dev")).isEqualTo(JsonText.read("""
                 [{"Node": "10.9.0.1", "Address": "10.9.0.1", "Datacenter": "dc1", "ServiceID": "a",
                   "ServiceName": "shop", "ServiceAddress": "10.9.0.1", "ServicePort": 9001, "ServiceTags": [],
                   "ServiceMeta": {}, "ServiceWeights": {"Passing": 1, "Warning": 1}}]

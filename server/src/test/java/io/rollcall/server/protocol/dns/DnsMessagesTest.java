@@ -109,9 +109,10 @@ class DnsMessagesTest {
                 .toList();
         List<Record> addresses = response.getSection(Section.ADDITIONAL);
         assertThat(addresses.stream().map(Record::getName).toList()).isEqualTo(targets);
-        assertThat(addresses).allMatch(record -> record.getName()
-                .getLabelString(0)
-                .equals(HexFormat.of().formatHex(record.rdataToWireCanonical())));
+        assertThat(addresses)
+                .allMatch(record -> record.getName()
+                        .getLabelString(0)
+                        .equals(HexFormat.of().formatHex(record.rdataToWireCanonical())));
     }
 
     @ParameterizedTest

@@ -16,8 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Each route accepts the unusual registrations that Eureka accepts, and all formats show the regular form. */
 class OddRegistrationsTest {
 
-    private static final String ODD_INSTANCE =
-            """
+    private static final String ODD_INSTANCE = """
             {"instanceId":"o-1","app":"ODD","hostName":"h1","ipAddr":"10.0.0.1","status":"Up",
              "port":{"$":"8201.0","@enabled":true},"securePort":{"$":-1,"@enabled":"false"},"countryId":"US",
              "leaseInfo":{"renewalIntervalInSecs":9e1,"durationInSecs":299.5},
@@ -31,8 +30,7 @@ class OddRegistrationsTest {
             "{\"replicationList\":[{\"appName\":\"ODD\",\"id\":\"o-1\",\"action\":\"Register\","
                     + "\"lastDirtyTimestamp\":1700000000000.25,\"instanceInfo\":" + ODD_INSTANCE + "}]}";
 
-    private static final String ODD_XML =
-            """
+    private static final String ODD_XML = """
             <instance><instanceId>o-1</instanceId><app>ODD</app><hostName>h1</hostName><ipAddr>10.0.0.1</ipAddr>
             <status>up</status><port enabled="true">8201.0</port><securePort enabled="false">-1</securePort>
             <countryId>US</countryId><leaseInfo><renewalIntervalInSecs>9e1</renewalIntervalInSecs>

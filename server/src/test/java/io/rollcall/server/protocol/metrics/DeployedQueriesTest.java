@@ -172,7 +172,9 @@ class DeployedQueriesTest {
     void each_alert_has_a_test() throws IOException {
         String tests = Files.readString(RULES_TEST);
 
-        assertThat(alerts()).isNotEmpty().allSatisfy(alert -> assertThat(tests)
-                .contains("alertname: " + alert.path("alert").asText() + "\n"));
+        assertThat(alerts())
+                .isNotEmpty()
+                .allSatisfy(alert -> assertThat(tests)
+                        .contains("alertname: " + alert.path("alert").asText() + "\n"));
     }
 }

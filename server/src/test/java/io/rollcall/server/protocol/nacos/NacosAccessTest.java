@@ -164,10 +164,11 @@ class NacosAccessTest {
     @Test
     void clients_log_in_often_where_a_restart_ends_their_tokens_and_no_refusal_delays_that() {
         try (NacosNode single = new NacosNode("access.file=" + access.path())) {
-            assertThat(Stream.of(single, node).map(at -> login(at, "shop", AccessList.secret("shop"))
-                            .json()
-                            .path("tokenTtl")
-                            .asInt()))
+            assertThat(Stream.of(single, node)
+                            .map(at -> login(at, "shop", AccessList.secret("shop"))
+                                    .json()
+                                    .path("tokenTtl")
+                                    .asInt()))
                     .containsExactly(4, 60);
             assertThat(single.connect().answerType("InstanceRequest")).isEqualTo("ErrorResponse");
         }

@@ -88,10 +88,12 @@ class ClusterOverTlsTest {
         Files.copy(next.key(), identity.key(), StandardCopyOption.REPLACE_EXISTING);
         Files.copy(next.certificate(), identity.certificate(), StandardCopyOption.REPLACE_EXISTING);
         for (HttpTarget target : targets) {
-            time.passUntil("the new certificate is in use", () -> target.json("/api/v1/cluster")
-                    .at("/tls/names")
-                    .toString()
-                    .equals("[\"127.0.0.1\"]"));
+            time.passUntil(
+                    "the new certificate is in use",
+                    () -> target.json("/api/v1/cluster")
+                            .at("/tls/names")
+                            .toString()
+                            .equals("[\"127.0.0.1\"]"));
             assertThat(target.json("/api/v1/cluster").at("/mesh/whole").asBoolean())
                     .isTrue();
         }
@@ -110,11 +112,13 @@ class ClusterOverTlsTest {
     void a_peer_with_a_certificate_of_a_foreign_authority_is_refused_with_the_cause() throws Exception {
         TestAuthority foreign = TestAuthority.create(folder, "foreign");
         List<HttpTarget> targets = start(2, authority.issue("nodes"), foreign.certificate(), BY_ADDRESS);
-        time.passUntil("the cause", () -> targets.get(0)
-                .json("/api/v1/cluster")
-                .path("mesh")
-                .toString()
-                .contains("no CA that is trusted here has signed its certificate"));
+        time.passUntil(
+                "the cause",
+                () -> targets.get(0)
+                        .json("/api/v1/cluster")
+                        .path("mesh")
+                        .toString()
+                        .contains("no CA that is trusted here has signed its certificate"));
         time.passUntil(
                 "the failed handshakes are counted",
                 () -> targets.get(0)

@@ -113,8 +113,9 @@ class PeersOverHttpTest {
             assertAnswered(Sender.await(replies.get(i)), "batch says m" + i);
         }
         assertThat(sender.told).hasValue(100);
-        assertThat(receiver.gate).isNotNull().satisfies(gate -> assertThat(gate.counters())
-                .containsEntry("peer-sessions-opened", 1L));
+        assertThat(receiver.gate)
+                .isNotNull()
+                .satisfies(gate -> assertThat(gate.counters()).containsEntry("peer-sessions-opened", 1L));
     }
 
     @Test

@@ -68,8 +68,10 @@ public final class Sender implements AutoCloseable {
     }
 
     static void assertFailed(PeerReply reply, String... words) {
-        assertThat(reply).isInstanceOfSatisfying(PeerReply.Failed.class, failed -> assertThat(failed.why())
-                .contains(words));
+        assertThat(reply)
+                .isInstanceOfSatisfying(
+                        PeerReply.Failed.class,
+                        failed -> assertThat(failed.why()).contains(words));
     }
 
     PeerReply send(PeerAddress to, PeerRequest.Kind kind, String message) {

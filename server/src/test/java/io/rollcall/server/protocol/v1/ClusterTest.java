@@ -53,16 +53,10 @@ class ClusterTest {
         assertThat(cluster.at("/mesh/summary").asText()).isEqualTo("This node and 2 others reach each other.");
         assertThat(cluster.path("nodes")).hasSize(3);
         assertThat(cluster.at("/nodes/0/self").asBoolean()).isTrue();
-        assertThat(cluster.at("/nodes/1"))
-                .isEqualTo(
-                        JsonText.read(
-                                """
+        assertThat(cluster.at("/nodes/1")).isEqualTo(JsonText.read("""
                                 {"name": "b", "incarnation": 2000, "self": false, "vouchedMillisAgo": 412, "seq": 77,
                                  "behind": 0, "homes": 16, "hidden": 0, "preserved": false}"""));
-        assertThat(cluster.at("/peers/1"))
-                .isEqualTo(
-                        JsonText.read(
-                                """
+        assertThat(cluster.at("/peers/1")).isEqualTo(JsonText.read("""
                                 {"address": "http://b:1", "node": "b", "release": 7, "link": "UP", "detail": null,
                                  "cause": null, "calling": false,
                                  "entries": ["dns:rollcall:1"], "queued": 2,
@@ -142,10 +136,12 @@ class ClusterTest {
         String other = "cluster-secret-file=" + Files.writeString(folder.resolve("other"), "b".repeat(32));
         try (LocalNode b = hasSecret ? new LocalNode(other) : new LocalNode();
                 LocalNode a = new LocalNode("name=a", "peers=" + b.url(), own)) {
-            a.time.passUntil("the link has the hint", () -> a.json("/api/v1/cluster")
-                    .at("/mesh/missing/0/look")
-                    .asText()
-                    .equals(hint.replace("URL", b.url())));
+            a.time.passUntil(
+                    "the link has the hint",
+                    () -> a.json("/api/v1/cluster")
+                            .at("/mesh/missing/0/look")
+                            .asText()
+                            .equals(hint.replace("URL", b.url())));
         }
     }
 
@@ -154,10 +150,12 @@ class ClusterTest {
         try (VirtualCluster cluster = new VirtualCluster(folder, 2)) {
             cluster.member("b").set("peers=").start().fence();
             LocalNode a = cluster.member("a").start();
-            a.time.passUntil("the link has the hint", () -> a.json("/api/v1/cluster")
-                    .at("/mesh/missing/0/look")
-                    .asText()
-                    .startsWith("the setting 'name' of "));
+            a.time.passUntil(
+                    "the link has the hint",
+                    () -> a.json("/api/v1/cluster")
+                            .at("/mesh/missing/0/look")
+                            .asText()
+                            .startsWith("the setting 'name' of "));
         }
     }
 }

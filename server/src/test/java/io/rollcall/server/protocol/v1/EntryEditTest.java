@@ -80,11 +80,7 @@ class EntryEditTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            quoteCharacter = '`',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             {'ipAddr':'127.0.0.5'}                               | 400 | only to its present target
             {'hostName':'other.example'}                         | 400 | only to its present target
             {'port':81}                                          | 400 | only to its present target
@@ -146,8 +142,7 @@ class EntryEditTest {
     private static String registration(String hostName, String ipAddr) {
         return """
                {"instance":{"instanceId":"w-1","app":"WEB","hostName":"%s","ipAddr":"%s","port":{"$":80},
-                "dataCenterInfo":{"@class":"com.netflix.appinfo.InstanceInfo$DefaultDataCenterInfo","name":"MyOwn"}}}"""
-                .formatted(hostName, ipAddr);
+                "dataCenterInfo":{"@class":"com.netflix.appinfo.InstanceInfo$DefaultDataCenterInfo","name":"MyOwn"}}}""".formatted(hostName, ipAddr);
     }
 
     @ParameterizedTest

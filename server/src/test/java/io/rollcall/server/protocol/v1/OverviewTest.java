@@ -41,10 +41,7 @@ class OverviewTest {
 
         JsonNode told = read("/api/v1/applications/orders");
 
-        assertThat(told)
-                .isEqualTo(
-                        JsonText.read(
-                                """
+        assertThat(told).isEqualTo(JsonText.read("""
                 {"name":"ORDERS","instances":[{"id":"o-1","status":"UP","overriddenStatus":null,
                 "hostName":"o-1.example","ipAddr":"10.0.0.1","port":8080,"securePort":8443,
                 "mode":"ephemeral","registeredAt":"2026-03-01T12:00:00Z",
@@ -125,8 +122,7 @@ class OverviewTest {
 
         assertThat(answer.status()).isEqualTo(200);
         assertThat(read("/api/v1/applications/HELD").path("instances")).hasSize(1);
-        assertThat(read("/api/v1/protection"))
-                .isEqualTo(JsonText.read("""
+        assertThat(read("/api/v1/protection")).isEqualTo(JsonText.read("""
                 {"active":false,"since":null,"reason":null,"held":[]}"""));
     }
 

@@ -31,9 +31,7 @@ class RenewalsTest {
         InstanceKey two = node.register("ORDERS", "o-2");
         node.pass(Duration.ofSeconds(20));
 
-        HttpAnswer answer = node.post(
-                PATH,
-                """
+        HttpAnswer answer = node.post(PATH, """
                 {"renewals":[{"app":"ORDERS","id":"o-1"},{"app":"ORDERS","id":"gone"},{"app":"orders","id":"o-2"}]}""");
 
         assertThat(answer.status()).isEqualTo(200);

@@ -33,10 +33,7 @@ class ValueSelectorsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             ?instanceId=a | parameter 'instanceId' is unknown
             ?ID=a&zone=z  | parameter 'ID' is unknown
             ?a            | parameter 'a' is unknown

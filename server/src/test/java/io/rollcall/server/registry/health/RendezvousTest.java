@@ -68,8 +68,9 @@ class RendezvousTest {
         });
         assertThat(moved).hasSize(counts(then).getOrDefault("rollcall-5", 0));
         double share = moved.size() / 4.0;
-        assertThat(counts(moved).values()).hasSize(4).allSatisfy(its -> assertThat((double) its)
-                .isBetween(share * 0.85, share * 1.15));
+        assertThat(counts(moved).values())
+                .hasSize(4)
+                .allSatisfy(its -> assertThat((double) its).isBetween(share * 0.85, share * 1.15));
     }
 
     @Test

@@ -111,8 +111,7 @@ class ResponseHeadTest {
                 new HttpCheckRequest("/up?a=b", Map.of("X-Probe", "rollcall"), ExpectedCodes.DEFAULT);
 
         assertThat(new String(ResponseHead.request(request, "10.0.0.1:80"), StandardCharsets.US_ASCII))
-                .isEqualTo(
-                        """
+                .isEqualTo("""
                         GET /up?a=b HTTP/1.1\r
                         Host: 10.0.0.1:80\r
                         Connection: close\r

@@ -60,8 +60,9 @@ class SharedChecksTest {
     void exactly_one_node_checks_each_entry_and_all_nodes_know_which() {
         rig.passSeconds(120);
 
-        assertThat(dialled()).hasSize(ENTRIES).allSatisfy((where, diallers) -> assertThat(diallers)
-                .hasSize(1));
+        assertThat(dialled())
+                .hasSize(ENTRIES)
+                .allSatisfy((where, diallers) -> assertThat(diallers).hasSize(1));
         assertThat(rig.notes.published).hasSize(ENTRIES);
         for (int i = 0; i < ENTRIES; i++) {
             String diallers = dialledBy(i);
@@ -160,8 +161,9 @@ class SharedChecksTest {
 
         rig.ready.add("b");
         rig.passSeconds(12);
-        assertThat(dialled()).hasSize(ENTRIES).allSatisfy((where, diallers) -> assertThat(diallers)
-                .containsExactly("b"));
+        assertThat(dialled())
+                .hasSize(ENTRIES)
+                .allSatisfy((where, diallers) -> assertThat(diallers).containsExactly("b"));
     }
 
     @Test

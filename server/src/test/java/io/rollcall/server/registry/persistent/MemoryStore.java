@@ -197,13 +197,12 @@ public final class MemoryStore implements PersistentStore {
 
     @Override
     public StoreStatus status() {
-        State state =
-                switch (fault) {
-                    case CLOSED -> State.CLOSED;
-                    case FAILED, DIVERGED -> State.FAILED;
-                    case JOINING -> State.JOINING;
-                    default -> State.RUNNING;
-                };
+        State state = switch (fault) {
+            case CLOSED -> State.CLOSED;
+            case FAILED, DIVERGED -> State.FAILED;
+            case JOINING -> State.JOINING;
+            default -> State.RUNNING;
+        };
         return new StoreStatus(
                 state,
                 state == State.FAILED || state == State.JOINING ? "simulated loss of the entries" : "",

@@ -168,8 +168,7 @@ class GzipAssemblyTest {
 
     @Test
     void python_zlib_reads_an_assembled_member_to_the_last_byte() throws Exception {
-        String script =
-                """
+        String script = """
                 import sys, zlib
                 whole = zlib.decompressobj(31)
                 sys.stdout.buffer.write(whole.decompress(open(sys.argv[1], 'rb').read()))

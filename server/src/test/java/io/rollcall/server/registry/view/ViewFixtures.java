@@ -65,8 +65,8 @@ public final class ViewFixtures {
     /** Holds instances whose leases have expired. Their records say that the wait is over. */
     public static void hold(ComposedViews views, Map<StoredName, Set<String>> ids, Skipping skipping) {
         Map<StoredName, HoldEvidence> evidence = new HashMap<>();
-        ids.forEach(
-                (name, held) -> evidence.put(name, new HoldEvidence(each(held, HoldReason.EXPIRED), held, Set.of())));
+        ids.forEach((name, held) ->
+                evidence.put(name, new HoldEvidence(each(held, HoldReason.EXPIRED), held, Set.of())));
         views.updateHolds(evidence, skipping, Set.of());
     }
 

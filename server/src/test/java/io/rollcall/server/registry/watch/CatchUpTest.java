@@ -98,9 +98,10 @@ class CatchUpTest {
 
         rig.pass(Duration.ofSeconds(1));
 
-        assertThat(back).allSatisfy(connection -> assertThat(connection.text())
-                .contains("shop-0\"", "shop-" + (MISSED - 1) + "\"")
-                .doesNotContain("event: snapshot"));
+        assertThat(back)
+                .allSatisfy(connection -> assertThat(connection.text())
+                        .contains("shop-0\"", "shop-" + (MISSED - 1) + "\"")
+                        .doesNotContain("event: snapshot"));
     }
 
     @Test

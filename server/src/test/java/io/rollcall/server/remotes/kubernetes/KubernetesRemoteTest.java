@@ -33,8 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 class KubernetesRemoteTest {
     private static final Guide GUIDE = new Guide("docs/kubernetes-services.md");
 
-    private static final String ACCOUNTS =
-            """
+    private static final String ACCOUNTS = """
             kubectl create namespace registry
             kubectl create namespace shop
             kubectl create serviceaccount rollcall
@@ -109,16 +108,16 @@ class KubernetesRemoteTest {
     /** A slice cannot have a loopback address, but the status of a load balancer can. */
     private void callThroughLoadBalancer(LocalNode node) throws IOException {
         try (JdkServer balancer = new JdkServer(exchange -> exchange.sendResponseHeaders(204, -1))) {
-            shell.run(
-                    """
+            shell.run("""
                     kubectl -n shop patch service orders --type=json -p '[{op: replace, path: /spec/ports/1/port, value: %d}]'
                     kubectl -n shop patch service orders --subresource=status --type=merge \
                       -p 'status: {loadBalancer: {ingress: [{ip: 127.0.0.1}]}}'
-                    """
-                            .formatted(balancer.port()));
+                    """.formatted(balancer.port()));
             String address = "127.0.0.1:" + balancer.port();
-            pollUntil(node, () -> assertThat(lines(node, "vms"))
-                    .isEqualTo("ORDERS/" + address + " http://" + address + " UP\n"));
+            pollUntil(
+                    node,
+                    () -> assertThat(lines(node, "vms"))
+                            .isEqualTo("ORDERS/" + address + " http://" + address + " UP\n"));
 
             Instance listed =
                     applications(node, "vms").get(0).instances().get(0).instance();
@@ -127,8 +126,11 @@ class KubernetesRemoteTest {
     }
 
     private static void awaitMissingRole(LocalNode node) {
-        pollUntil(node, () -> assertThat(node.node.report().remotes().get(0).failure())
-                .contains("\"system:serviceaccount:registry:rollcall\" cannot list", "the account needs a Role"));
+        pollUntil(
+                node,
+                () -> assertThat(node.node.report().remotes().get(0).failure())
+                        .contains(
+                                "\"system:serviceaccount:registry:rollcall\" cannot list", "the account needs a Role"));
     }
 
     private static void pollUntil(LocalNode node, Runnable assertion) {

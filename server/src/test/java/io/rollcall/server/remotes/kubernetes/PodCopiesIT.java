@@ -52,11 +52,9 @@ class PodCopiesIT {
                 int number = names.size();
                 String name = "service-%d-7c9d5b6f4%d-x7k2%d".formatted(service, version, replica);
                 names.add(name);
-                pods[replica] =
-                        """
+                pods[replica] = """
         {'addresses':['10.%d.%d.%d'],'conditions':{'ready':true,'serving':true,'terminating':false},
-        'targetRef':{'kind':'Pod','name':'%s','uid':'%s'},'nodeName':'worker-100','zone':'eu-west-1a'}"""
-                                .formatted(version, number >> 8, number & 255, name, new UUID(version, number));
+        'targetRef':{'kind':'Pod','name':'%s','uid':'%s'},'nodeName':'worker-100','zone':'eu-west-1a'}""".formatted(version, number >> 8, number & 255, name, new UUID(version, number));
             }
             api.put("team-" + service % 50, "service-" + service, pods);
         }

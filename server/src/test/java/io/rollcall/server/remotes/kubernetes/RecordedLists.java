@@ -12,8 +12,7 @@ import java.util.stream.Collectors;
 final class RecordedLists {
     static final Path FOLDER = Path.of("src/test/resources/fixtures/kubernetes").toAbsolutePath();
 
-    static final String PODS =
-            """
+    static final String PODS = """
             DUAL/one http://[fd01::4]:80 UP
             EAGER/orders-a http://10.1.0.1:8080 UP
             EAGER/orders-b http://10.1.0.2:8080 DOWN

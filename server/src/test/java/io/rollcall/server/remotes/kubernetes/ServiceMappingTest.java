@@ -91,9 +91,7 @@ class ServiceMappingTest {
     void external_addresses_are_load_balancers_or_else_node_ports() throws IOException {
         var content = recorded(EXTERNAL);
 
-        assertThat(lines(content))
-                .isEqualTo(
-                        """
+        assertThat(lines(content)).isEqualTo("""
                         IDLE/[fd02::1]:30080 http://[fd02::1]:30080 OUT_OF_SERVICE
                         IDLE/n1:30080 http://n1:30080 OUT_OF_SERVICE
                         ORDERS/192.0.2.1:80 http://192.0.2.1:80 UP

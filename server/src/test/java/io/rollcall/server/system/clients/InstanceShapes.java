@@ -62,15 +62,10 @@ public final class InstanceShapes {
 
     /** An EC2 instance whose id is only in the metadata of its data centre. */
     public static InstanceBody amazonWithoutId(String app, String amazonId) {
-        return InstanceBody.up(app, amazonId)
-                .without("instanceId")
-                .withJson(
-                        "dataCenterInfo",
-                        """
+        return InstanceBody.up(app, amazonId).without("instanceId").withJson("dataCenterInfo", """
                         {"@class":"com.netflix.appinfo.AmazonInfo","name":"Amazon","metadata":{
                          "instance-id":"%s","availability-zone":"us-east-1c","ami-id":"ami-1","instance-type":"m5.large",
-                         "local-ipv4":"192.0.2.9","public-hostname":"ec2-192-0-2-9"}}"""
-                                .formatted(amazonId));
+                         "local-ipv4":"192.0.2.9","public-hostname":"ec2-192-0-2-9"}}""".formatted(amazonId));
     }
 
     /** Spring's form: timestamps are numbers, and missing values are null. */

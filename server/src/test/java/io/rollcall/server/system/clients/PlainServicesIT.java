@@ -35,8 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PlainServicesIT {
     private static final Path FIXTURES = Path.of("src/test/resources/fixtures/plain-java");
 
-    private static final String BUILD =
-            """
+    private static final String BUILD = """
             set -e
             mkdir sources
             tar -c -C "$PROJECT" --exclude=.git --exclude=target --exclude=node_modules . | tar -x -C sources
@@ -45,8 +44,7 @@ class PlainServicesIT {
             mvn -B "$REPOSITORY" test dependency:build-classpath -Dmdep.outputFile=classpath
             """;
 
-    private static final String TEST_IMPORTS =
-            """
+    private static final String TEST_IMPORTS = """
             import static org.junit.jupiter.api.Assertions.assertEquals;
             import io.rollcall.client.*;
             import io.rollcall.spring.test.*;

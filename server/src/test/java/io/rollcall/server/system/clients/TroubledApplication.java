@@ -66,8 +66,10 @@ final class TroubledApplication {
         long before = client.counts().renewals();
         Eventually.until("renewals", () -> client.counts().renewals() > before + 1);
         client.changeMetadata(Map.of(mark, "true"), LIMIT);
-        Eventually.until("the update", () -> client.application(app).stream()
-                .anyMatch(own -> own.metadata().containsKey(mark)));
+        Eventually.until(
+                "the update",
+                () -> client.application(app).stream()
+                        .anyMatch(own -> own.metadata().containsKey(mark)));
     }
 
     private static void occupyCommonPool() throws InterruptedException {

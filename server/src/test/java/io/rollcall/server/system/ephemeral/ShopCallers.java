@@ -68,9 +68,11 @@ final class ShopCallers implements AutoCloseable {
             callers.add(caller);
             caller.client.awaitReady(Eventually.PATIENCE);
         }
-        Eventually.until("all callers watch and know an instance", () -> callers.stream()
-                .allMatch(caller ->
-                        caller.client.isWatching() && caller.client.choose(app).isPresent()));
+        Eventually.until(
+                "all callers watch and know an instance",
+                () -> callers.stream()
+                        .allMatch(caller -> caller.client.isWatching()
+                                && caller.client.choose(app).isPresent()));
         tasks = new BackgroundTasks(callers.size());
         callers.forEach(caller -> tasks.pausing(BETWEEN_CALLS, caller::run));
     }

@@ -78,12 +78,11 @@ class MixedLoadIT {
     private void change(MixedCluster cluster, Traffic clients) {
         int number = random.nextInt(CLIENTS);
         ServerProcess home = cluster.all.get(number % cluster.all.size());
-        boolean isAccepted =
-                switch (random.nextInt(4)) {
-                    case 0 -> instance(number).setStatus(home, "OUT_OF_SERVICE") == 200;
-                    case 1 -> instance(number).removeStatus(home, "UP") == 200;
-                    default -> clients.restate(number);
-                };
+        boolean isAccepted = switch (random.nextInt(4)) {
+            case 0 -> instance(number).setStatus(home, "OUT_OF_SERVICE") == 200;
+            case 1 -> instance(number).removeStatus(home, "UP") == 200;
+            default -> clients.restate(number);
+        };
         if (!isAccepted) {
             unanswered.incrementAndGet();
         }
@@ -109,8 +108,11 @@ class MixedLoadIT {
         Batches before = Batches.of(cluster.ours3);
         assertThat(instance.renew(cluster.ours3)).isEqualTo(200);
         assertThat(instance.renew(cluster.spring1)).isEqualTo(200);
-        return Eventually.present("the heartbeats", () -> Optional.of(Batches.of(cluster.ours3))
-                .filter(now -> now.queued == 0 && now.sent >= before.sent + 2 && now.received > before.received));
+        return Eventually.present(
+                "the heartbeats",
+                () -> Optional.of(Batches.of(cluster.ours3))
+                        .filter(now ->
+                                now.queued == 0 && now.sent >= before.sent + 2 && now.received > before.received));
     }
 
     private record Batches(long queued, long sent, long sentBytes, long received, long receivedBytes) {

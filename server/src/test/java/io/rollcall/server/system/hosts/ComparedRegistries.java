@@ -92,12 +92,10 @@ final class ComparedRegistries {
 
     /** Registers at the host's agent. The TCP check has the default interval of Spring Cloud Consul. */
     void registerAtConsul(String host, String app, int port) throws IOException {
-        String service =
-                """
+        String service = """
                 {"ID": "%1$s-%3$d", "Name": "%1$s", "Address": "%2$s", "Port": %3$d,
                  "Check": {"TCP": "%2$s:%3$d", "Interval": "10s"}}
-                """
-                        .formatted(app, network.address(host), port);
+                """.formatted(app, network.address(host), port);
         programs.reach(host, CONSUL_PORT)
                 .send("PUT", "/v1/agent/service/register", service)
                 .expect(200);

@@ -121,17 +121,13 @@ record CrashObserver(String registry, String name, BiPredicate<String, Integer> 
                 frontend calls
                   bind :%d
                   use_backend %%[path,field(3,/)]
-                """
-                        .formatted(
-                                registries.each("nameserver n%s tcp@%s:" + ComparedRegistries.DNS_PORT, "\n"), port));
+                """.formatted(registries.each("nameserver n%s tcp@%s:" + ComparedRegistries.DNS_PORT, "\n"), port));
         for (String app : apps) {
-            config.append(
-                    """
+            config.append("""
                     backend %1$s
                       http-request set-path /name
                       server-template s 10 _%1$s._tcp.service.rollcall resolvers rollcall init-addr none
-                    """
-                            .formatted(app));
+                    """.formatted(app));
         }
         Path file = Files.writeString(programs.folder.resolve("haproxy.cfg"), config);
         Path haproxy = Needs.program("haproxy", "apt-get install haproxy");

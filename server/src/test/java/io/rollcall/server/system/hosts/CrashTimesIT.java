@@ -155,8 +155,10 @@ class CrashTimesIT {
         for (CrashObserver observer : observers) {
             for (Crash crash : Crash.values()) {
                 int all = crash.dying + crash.living;
-                Eventually.until(observer + " has " + crash.app, () -> IntStream.range(0, all)
-                        .allMatch(call -> observer.isRight().test(crash.app, all)));
+                Eventually.until(
+                        observer + " has " + crash.app,
+                        () -> IntStream.range(0, all)
+                                .allMatch(call -> observer.isRight().test(crash.app, all)));
             }
         }
     }

@@ -107,14 +107,16 @@ final class HostCluster implements AutoCloseable {
     /** Waits until this gauge is above 0 at exactly one node, and returns that node. */
     RollcallProcess awaitNodeWith(String gauge) {
         Pattern positive = Pattern.compile("(?m)^" + gauge + "(\\{.*})? [1-9]");
-        return awaitOnly("one node with " + gauge, node -> positive.matcher(
-                        node.get("/metrics").expect(200).text())
-                .find());
+        return awaitOnly(
+                "one node with " + gauge,
+                node -> positive.matcher(node.get("/metrics").expect(200).text())
+                        .find());
     }
 
     private RollcallProcess awaitOnly(String what, Predicate<RollcallProcess> condition) {
         return Eventually.present(
-                what, () -> Optional.of(nodes.stream().filter(condition).toList())
+                what,
+                () -> Optional.of(nodes.stream().filter(condition).toList())
                         .filter(found -> found.size() == 1)
                         .map(found -> found.get(0)));
     }

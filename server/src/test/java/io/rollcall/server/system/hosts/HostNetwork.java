@@ -32,8 +32,7 @@ final class HostNetwork implements AutoCloseable {
      * Prepares the mounts of a host. Empty folders are mounted to hide the machine's DNS cache, and to catch the files
      * that libfaketime leaves behind.
      */
-    private static final String PREPARE_HOST =
-            """
+    private static final String PREPARE_HOST = """
             for file in resolv.conf nsswitch.conf hosts; do mount -n --bind "$1/$file" "/etc/$file"; done
             for folder in /run/nscd /dev/shm; do [ ! -d $folder ] || mount -n -t tmpfs tmpfs $folder; done
             ip link set lo up

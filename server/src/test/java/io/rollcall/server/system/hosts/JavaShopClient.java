@@ -64,10 +64,12 @@ public final class JavaShopClient implements ShopClient {
     @Override
     public RollcallProcess awaitNode() {
         // Read the client's log, because the nodes' metric of watchers also counts Nacos subscribers.
-        String host = Eventually.present("a watch", () -> WATCHING.matcher(process.output())
-                .results()
-                .map(match -> match.group(1))
-                .reduce((earlier, later) -> later));
+        String host = Eventually.present(
+                "a watch",
+                () -> WATCHING.matcher(process.output())
+                        .results()
+                        .map(match -> match.group(1))
+                        .reduce((earlier, later) -> later));
         return cluster.nodes.stream()
                 .filter(node -> node.name().equals(host))
                 .findFirst()

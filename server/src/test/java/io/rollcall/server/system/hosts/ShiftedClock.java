@@ -25,14 +25,12 @@ final class ShiftedClock {
 
     /** Returns a command that executes its further arguments with this clock. Skips the test without libfaketime. */
     List<String> launcher(Host host) {
-        String library = host.run(
-                """
+        String library = host.run("""
                 IFS=:
                 for folder in /usr/lib/* /usr/lib64 $LD_LIBRARY_PATH; do
                   if [ -f "$folder/$1" ]; then echo "$folder/$1"; break; fi
                 done
-                """,
-                "faketime/libfaketimeMT.so.1");
+                """, "faketime/libfaketimeMT.so.1");
         Needs.that(!library.isEmpty(), "libfaketime is missing. Install it: apt-get install libfaketime");
         return host.launcher(
                 "LD_PRELOAD=" + library,

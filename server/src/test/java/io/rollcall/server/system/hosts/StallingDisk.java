@@ -13,8 +13,7 @@ final class StallingDisk {
      * which happens even if this JVM is killed. The script first checks that the disk is mounted, because fsfreeze
      * would otherwise freeze the machine's own disk.
      */
-    private static final String FREEZE =
-            """
+    private static final String FREEZE = """
             mountpoint -q "$1"
             trap '' HUP INT TERM PIPE
             (fsfreeze --freeze "$1"; echo frozen || true; read -r line || true; fsfreeze --unfreeze "$1")

@@ -55,12 +55,13 @@ class EphemeralUpgradeIT {
     void maintenance_rules_work_through_an_upgrade_and_a_rollback() {
         try (ProcessCluster cluster =
                 new ProcessCluster(folder).of(RollcallJar.LAST).start()) {
-            Stream.of("web-1", "web-2", "web-3", "web-4").forEach(host -> cluster.a
-                    .post(
-                            "/eureka/apps/SHOP",
-                            InstanceBody.of(Instance.of("SHOP", host, host, "127.0.0.1", new Port(0, false))
-                                    .withLease(new LeaseTerms(300, 600))))
-                    .expect(204));
+            Stream.of("web-1", "web-2", "web-3", "web-4")
+                    .forEach(host -> cluster.a
+                            .post(
+                                    "/eureka/apps/SHOP",
+                                    InstanceBody.of(Instance.of("SHOP", host, host, "127.0.0.1", new Port(0, false))
+                                            .withLease(new LeaseTerms(300, 600))))
+                            .expect(204));
             runOldCommand(cluster.a, "drain --host web-1 --lasting");
 
             cluster.a.of(RollcallJar.CURRENT).restart();

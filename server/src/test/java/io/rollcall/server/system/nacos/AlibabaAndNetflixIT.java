@@ -112,13 +112,18 @@ class AlibabaAndNetflixIT {
         alive.get(0)
                 .post("/ns/" + NAMESPACE + "/eureka/apps/MARKER", InstanceBody.of(marker))
                 .expect(204);
-        callUntil("both to see the new instance", () -> Stream.of(alibaba, netflix)
-                .allMatch(application -> application.get("/count/marker").text().equals("" + round)));
+        callUntil(
+                "both to see the new instance",
+                () -> Stream.of(alibaba, netflix)
+                        .allMatch(application ->
+                                application.get("/count/marker").text().equals("" + round)));
         for (String application : List.of("ORDERS", "CART")) {
-            callUntil("a live node to keep the lease of " + application, () -> alive.stream()
-                    .map(node -> node.read("/ns/" + NAMESPACE + "/api/v1/applications/" + application)
-                            .at("/instances/0"))
-                    .anyMatch(instance -> instance.has("id") && !instance.hasNonNull("vouchedBy")));
+            callUntil(
+                    "a live node to keep the lease of " + application,
+                    () -> alive.stream()
+                            .map(node -> node.read("/ns/" + NAMESPACE + "/api/v1/applications/" + application)
+                                    .at("/instances/0"))
+                            .anyMatch(instance -> instance.has("id") && !instance.hasNonNull("vouchedBy")));
         }
     }
 

@@ -98,11 +98,14 @@ class NacosRollingRestartIT {
     }
 
     private static String providerPath(RollcallProcess node) {
-        return Eventually.present("the provider", () -> node.json("/eureka/apps").findParents("instanceId").stream()
-                .filter(instance -> instance.path("app").asText().startsWith("PROVIDERS:"))
-                .map(instance -> "/api/v1/instances/" + instance.path("app").asText() + "/"
-                        + instance.path("instanceId").asText())
-                .findFirst());
+        return Eventually.present(
+                "the provider",
+                () -> node.json("/eureka/apps").findParents("instanceId").stream()
+                        .filter(instance -> instance.path("app").asText().startsWith("PROVIDERS:"))
+                        .map(instance ->
+                                "/api/v1/instances/" + instance.path("app").asText() + "/"
+                                        + instance.path("instanceId").asText())
+                        .findFirst());
     }
 
     private static void awaitList(RealNacosClient client, Set<Integer> ports) {

@@ -82,9 +82,10 @@ public final class RealNacosClient implements AutoCloseable {
 
     /** Repeats a command until the client fails with these words, and returns its exception as text. */
     String failure(String action, String service, String instance, String words) {
-        return Eventually.present(words, () -> Optional.of(
-                        await("error", action, service, instance).asText())
-                .filter(error -> error.contains(words)));
+        return Eventually.present(
+                words,
+                () -> Optional.of(await("error", action, service, instance).asText())
+                        .filter(error -> error.contains(words)));
     }
 
     private JsonNode await(String field, String action, String service, String instance) {

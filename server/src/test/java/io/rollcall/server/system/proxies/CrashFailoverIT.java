@@ -85,10 +85,14 @@ class CrashFailoverIT {
         // HAProxy retries a dead server for seconds, which would delay the other measurements.
         callers.put(
                 "HAProxy", () -> haproxy.call().startsWith("failed") ? Stream.empty() : haproxy.answerers().stream());
-        callers.put("Nacos", () -> nacos.call("event", "orders").findValues("port").stream()
-                .map(port -> BackendProcess.id(port.asInt())));
-        callers.put("Spring", () -> spring.discovery().getInstances("orders").stream()
-                .map(instance -> BackendProcess.id(instance.getPort())));
+        callers.put(
+                "Nacos",
+                () -> nacos.call("event", "orders").findValues("port").stream()
+                        .map(port -> BackendProcess.id(port.asInt())));
+        callers.put(
+                "Spring",
+                () -> spring.discovery().getInstances("orders").stream()
+                        .map(instance -> BackendProcess.id(instance.getPort())));
     }
 
     /** Starts a process for each port, and waits until all have registered. */

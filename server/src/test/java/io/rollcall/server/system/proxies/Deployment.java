@@ -34,8 +34,7 @@ import java.util.stream.Stream;
  */
 final class Deployment implements AutoCloseable {
     /** The user's commands. Each prints a numbered line, and waits until the test has done the work. */
-    private static final String COMMANDS =
-            """
+    private static final String COMMANDS = """
             step() { echo "step $((++steps)) $1 $2"; read; }
             deploy() { step deploy $1; }
             reboot-host() { step reboot $1; }

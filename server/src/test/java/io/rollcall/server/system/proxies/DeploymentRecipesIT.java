@@ -104,9 +104,11 @@ class DeploymentRecipesIT {
                 script.get();
             }
 
-            assertThat(Stream.concat(safe.stream(), Stream.of(drained))).allSatisfy(each -> assertThat(each.failures())
-                    .allSatisfy((caller, failed) ->
-                            assertThat(failed).as("%s, %s", each.app, caller).isEmpty()));
+            assertThat(Stream.concat(safe.stream(), Stream.of(drained)))
+                    .allSatisfy(each -> assertThat(each.failures())
+                            .allSatisfy((caller, failed) -> assertThat(failed)
+                                    .as("%s, %s", each.app, caller)
+                                    .isEmpty()));
             assertThat(control.failures()).hasSize(4).doesNotContainValue(List.of());
         }
     }
@@ -192,8 +194,7 @@ class DeploymentRecipesIT {
 
     /** Waits as docs/commands.md says: for the time that {@code drain} prints. */
     private void drainAndWait(Deployment orders) throws IOException {
-        String script =
-                """
+        String script = """
                 until answer=$(rollcall drain orders web-3 --json); do :; done
                 millis=$(echo "$answer" | sed -n 's/.*"slowestPollMillis" *: *\\([0-9]*\\).*/\\1/p')
                 sleep $(((millis + 999) / 1000))
@@ -215,8 +216,9 @@ class DeploymentRecipesIT {
                 () -> cluster.b.read("/api/v1/maintenance").path("rules").size() == rules);
         cluster.a.kill();
         cluster.a.started();
-        Awaitility.await("the first deployment").atMost(Deployment.STEP_LIMIT).until(() -> shell.outputs()
-                .contains("step 1 deploy"));
+        Awaitility.await("the first deployment")
+                .atMost(Deployment.STEP_LIMIT)
+                .until(() -> shell.outputs().contains("step 1 deploy"));
         cluster.roll();
     }
 

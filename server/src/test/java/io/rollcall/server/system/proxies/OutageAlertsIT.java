@@ -96,8 +96,10 @@ class OutageAlertsIT {
         at(80, sick::stop);
         expect(prefix + "DRAINED", afterCleanStop);
         String host = "10.0.0." + hosts;
-        at(0, () -> command("maintenance", "on", "--host", host, "--delay", "0s", "--take-last")
-                .expect(0));
+        at(
+                0,
+                () -> command("maintenance", "on", "--host", host, "--delay", "0s", "--take-last")
+                        .expect(0));
         at(0, expect(prefix + "NEVER-REGISTERS", afterCleanStop)::stop);
         at(0, expect(prefix + "STAYS-STARTING", CRITICAL)::stop);
         at(5, () -> workload.starting("public", prefix + "STAYS-STARTING", "10.0.1.1"));
@@ -183,16 +185,12 @@ class OutageAlertsIT {
     private PrometheusProcess startPrometheus() throws IOException {
         Path home = Files.createDirectory(folder.resolve("prometheus"));
         Files.copy(Path.of("deploy", "prometheus-rules.yml"), home.resolve("rules.yml"));
-        Files.writeString(
-                home.resolve("prometheus.yml"),
-                """
+        Files.writeString(home.resolve("prometheus.yml"), """
                 global: { scrape_interval: 5s, evaluation_interval: 5s }
                 rule_files: [rules.yml]
                 scrape_configs: [{ job_name: rollcall, static_configs: [{ targets: %s }] }]
-                """
-                        .formatted(cluster.nodes.stream()
-                                .map(RollcallProcess::address)
-                                .toList()));
+                """.formatted(
+                        cluster.nodes.stream().map(RollcallProcess::address).toList()));
         return PrometheusProcess.start(home);
     }
 }

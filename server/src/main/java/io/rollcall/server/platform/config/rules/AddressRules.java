@@ -96,9 +96,10 @@ public final class AddressRules {
      */
     public Optional<String> refusal(Instance instance, @Nullable InetAddress source) {
         Namespace namespace = Namespace.of(instance.key());
-        return of(namespace).flatMap(networks -> outside(networks, instance, source)
-                .map(what -> "addresses.allow permits only " + Excerpt.of(networks.toString(), 100)
-                        + " in the namespace " + Excerpt.of(namespace.name(), 40) + ", not " + what));
+        return of(namespace)
+                .flatMap(networks -> outside(networks, instance, source)
+                        .map(what -> "addresses.allow permits only " + Excerpt.of(networks.toString(), 100)
+                                + " in the namespace " + Excerpt.of(namespace.name(), 40) + ", not " + what));
     }
 
     private static Optional<String> outside(Networks networks, Instance instance, @Nullable InetAddress source) {

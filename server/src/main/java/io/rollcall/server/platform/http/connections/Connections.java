@@ -33,8 +33,9 @@ public final class Connections {
         clients = files.clientAuthorities().map(ClientCertificates::new);
         tls = files.identity()
                 .map(identity -> new Tls(
-                        files.serverEngines(), files.serverEngines("h2"), new HandshakeFailures(() -> identity.chain()
-                                .get(0))));
+                        files.serverEngines(),
+                        files.serverEngines("h2"),
+                        new HandshakeFailures(() -> identity.chain().get(0))));
     }
 
     /** Inserts the filters next to the network. */

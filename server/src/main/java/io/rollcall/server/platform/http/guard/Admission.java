@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
  * @param login null for an anonymous sender
  * @param change the audit line of the request; null unless an operator makes a change
  */
-public record Admission(AccessControl access, @Nullable Login login, @Nullable AuditedChange change) {
+public record Admission(
+        AccessControl access,
+        @Nullable Login login,
+        @Nullable AuditedChange change) {
     private static final Attribute<Admission> ATTRIBUTE =
             Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("rollcall.admission");
 

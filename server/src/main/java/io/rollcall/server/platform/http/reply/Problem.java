@@ -40,15 +40,14 @@ public record Problem(ProblemCode code, int status, String title, String detail,
 
     /** Describes a refusal for which Grizzly or Jersey has chosen the status. */
     public static Problem ofStatus(int status, String title, String detail) {
-        ProblemCode code =
-                switch (status) {
-                    case 400 -> ProblemCode.BAD_REQUEST;
-                    case 404 -> ProblemCode.NO_SUCH_PATH;
-                    case 405 -> ProblemCode.METHOD_NOT_ALLOWED;
-                    case 406 -> ProblemCode.NOT_ACCEPTABLE;
-                    case 415 -> ProblemCode.UNSUPPORTED_MEDIA_TYPE;
-                    default -> ProblemCode.OTHER;
-                };
+        ProblemCode code = switch (status) {
+            case 400 -> ProblemCode.BAD_REQUEST;
+            case 404 -> ProblemCode.NO_SUCH_PATH;
+            case 405 -> ProblemCode.METHOD_NOT_ALLOWED;
+            case 406 -> ProblemCode.NOT_ACCEPTABLE;
+            case 415 -> ProblemCode.UNSUPPORTED_MEDIA_TYPE;
+            default -> ProblemCode.OTHER;
+        };
         return new Problem(code, status, title, detail, 0);
     }
 

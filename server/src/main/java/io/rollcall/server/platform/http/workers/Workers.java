@@ -31,22 +31,20 @@ public final class Workers implements AutoCloseable {
                 : Math.max(4, 2 * Runtime.getRuntime().availableProcessors());
         int queue = config.get(Keys.LIMIT_QUEUE);
         for (WorkerPool pool : WorkerPool.values()) {
-            int waiting =
-                    switch (pool) {
-                        case BATCHES -> WAITING_BATCHES;
-                        // Each answer can need two tasks: one for the answer itself, and one for its time-out.
-                        case RESPONSES -> 2 * queue;
-                        // One change can answer all long polls at the same time.
-                        case LONG_POLLS -> Math.max(1, config.get(Keys.LIMIT_WATCHERS));
+            int waiting = switch (pool) {
+                case BATCHES -> WAITING_BATCHES;
+                // Each answer can need two tasks: one for the answer itself, and one for its time-out.
+                case RESPONSES -> 2 * queue;
+                // One change can answer all long polls at the same time.
+                case LONG_POLLS -> Math.max(1, config.get(Keys.LIMIT_WATCHERS));
 
-                        default -> queue;
-                    };
-            int most =
-                    switch (pool) {
-                        case CHANGES, READS, STREAMS -> threads;
+                default -> queue;
+            };
+            int most = switch (pool) {
+                case CHANGES, READS, STREAMS -> threads;
 
-                        default -> FEW_THREADS;
-                    };
+                default -> FEW_THREADS;
+            };
             pools.put(pool, workers(pool.threadName, most, new ArrayBlockingQueue<>(waiting)));
         }
     }

@@ -43,12 +43,11 @@ record ConfigRequests(NoConfig noConfig) {
     Answer answer(InetAddress client, Payload payload) {
         Fields request =
                 payload.body().length > LONGEST_PARSED_BYTES ? Fields.of(Map.of()) : Fields.parse(payload.body());
-        int errorCode =
-                switch (payload.type()) {
-                    case READ -> noConfig.read(client, ConfigName.of(request)).grpc;
-                    case LISTEN -> listen(client, request);
-                    default -> write(client, request);
-                };
+        int errorCode = switch (payload.type()) {
+            case READ -> noConfig.read(client, ConfigName.of(request)).grpc;
+            case LISTEN -> listen(client, request);
+            default -> write(client, request);
+        };
         return new Answer(ANSWER_TYPES.getOrDefault(payload.type(), ""), errorCode);
     }
 

@@ -57,7 +57,10 @@ public record ServiceListResource(NamingCalls calls, ServiceListings listings) {
 
     private Response names(NamingCalls.Call call, String field, int pageSize) {
         return listings.servicesOfGroup(
-                namespace(call), call.fields(), pageSize, page -> call.version().object(json -> {
+                namespace(call),
+                call.fields(),
+                pageSize,
+                page -> call.version().object(json -> {
                     json.writeNumberField("count", page.count());
                     JsonResponse.writeStrings(json, field, new MappedList<>(page.services(), ServiceName::name));
                 }));
@@ -69,8 +72,11 @@ public record ServiceListResource(NamingCalls calls, ServiceListings listings) {
     public CompletionStage<Response> catalog(@Context Request request) {
         return calls.read(request, call -> {
             PageRange range = PageRange.read(call.fields(), Integer.MAX_VALUE);
-            return listings.services(namespace(call), filter(call.fields()), range, page -> call.version()
-                    .object(json -> {
+            return listings.services(
+                    namespace(call),
+                    filter(call.fields()),
+                    range,
+                    page -> call.version().object(json -> {
                         json.writeNumberField("count", page.count());
                         writeCatalog(json, "serviceList", namespace(call), page);
                     }));
@@ -83,8 +89,11 @@ public record ServiceListResource(NamingCalls calls, ServiceListings listings) {
     public CompletionStage<Response> catalogOfVersion3(@Context Request request) {
         return calls.read(request, call -> {
             PageRange range = PageRange.read(call.fields(), PAGE_OF_VERSION_3);
-            return listings.services(namespace(call), filter(call.fields()), range, page -> call.version()
-                    .object(json -> {
+            return listings.services(
+                    namespace(call),
+                    filter(call.fields()),
+                    range,
+                    page -> call.version().object(json -> {
                         json.writeNumberField("totalCount", page.count());
                         json.writeNumberField("pageNumber", range.number());
                         // Nacos counts an empty page after a full last one.
@@ -141,8 +150,8 @@ public record ServiceListResource(NamingCalls calls, ServiceListings listings) {
     public CompletionStage<Response> namespaces(@Context Request request) {
         return calls.answer(request, NO_BODY, call -> {
             Identity identity = call.caller().identity();
-            return completedFuture(listings.namespaces(
-                    all -> ApiVersion.result(call.version() == ApiVersion.V1 ? 200 : 0, "success", json -> {
+            return completedFuture(listings.namespaces(all ->
+                    ApiVersion.result(call.version() == ApiVersion.V1 ? 200 : 0, "success", json -> {
                         json.writeStartArray();
                         for (Namespace namespace : all) {
                             if (identity == null || identity.mayRead(namespace)) {

@@ -211,8 +211,9 @@ public record InstanceUpdates(Naming naming) {
         // A drain comes before a change of health, and its end comes after, so that the instance is never UP in
         // between.
         if (Boolean.FALSE.equals(update.enabled())) {
-            result = then(result, () -> override(key, InstanceStatus.OUT_OF_SERVICE, caller)
-                    .thenApply(found::after));
+            result = then(
+                    result,
+                    () -> override(key, InstanceStatus.OUT_OF_SERVICE, caller).thenApply(found::after));
         }
         Optional<NacosUpdate> ofPort = found.stated.ephemeral() ? Optional.empty() : update.ofPort(found.stated);
         if (ofPort.isPresent()) {
@@ -224,8 +225,10 @@ public record InstanceUpdates(Naming naming) {
             result = then(result, () -> amend(service, key, report, caller, ATTEMPTS));
         }
         return Boolean.TRUE.equals(update.enabled())
-                ? then(result, () -> enable(key, found.stated.enabled() || enablesReport, caller)
-                        .thenApply(found::after))
+                ? then(
+                        result,
+                        () -> enable(key, found.stated.enabled() || enablesReport, caller)
+                                .thenApply(found::after))
                 : result;
     }
 

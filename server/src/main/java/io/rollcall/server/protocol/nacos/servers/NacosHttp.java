@@ -148,17 +148,15 @@ public final class NacosHttp {
 
     /** The message has no part of the body, because Nacos may repeat the URL there, and so the token. */
     private ServerReader.RefusedException refused(ServerReader.Answer answer) {
-        String why =
-                switch (answer.status()) {
-                    case 401, 403 ->
-                        source.credentials().isPresent()
-                                ? "does not accept this name and password, or the user may not read the namespace"
-                                : "needs credentials: put name and password into the URL, or into a --credentials-file";
-                    case 404 -> "is no Nacos server: give the address that Nacos clients use, with /nacos at its end";
-                    case 410 ->
-                        "has turned its HTTP API v1 off: set nacos.core.api.compatibility.client.enabled=true there";
-                    default -> "cannot answer now: its log says why";
-                };
+        String why = switch (answer.status()) {
+            case 401, 403 ->
+                source.credentials().isPresent()
+                        ? "does not accept this name and password, or the user may not read the namespace"
+                        : "needs credentials: put name and password into the URL, or into a --credentials-file";
+            case 404 -> "is no Nacos server: give the address that Nacos clients use, with /nacos at its end";
+            case 410 -> "has turned its HTTP API v1 off: set nacos.core.api.compatibility.client.enabled=true there";
+            default -> "cannot answer now: its log says why";
+        };
         return new ServerReader.RefusedException(answer.status(), why);
     }
 }

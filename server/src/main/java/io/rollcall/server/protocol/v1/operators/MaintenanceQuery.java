@@ -113,13 +113,12 @@ public final class MaintenanceQuery {
         require(
                 !name.equals(RuleTarget.APP) || !text.contains("/"),
                 "an application has no slash; name its namespace with --namespace");
-        String value =
-                switch (name) {
-                    case RuleTarget.APP -> InstanceKey.appName(text);
-                    case RuleTarget.HOST -> Placement.normalize(text);
-                    case RuleTarget.ZONE -> text.strip().toLowerCase(Locale.ROOT);
-                    default -> text;
-                };
+        String value = switch (name) {
+            case RuleTarget.APP -> InstanceKey.appName(text);
+            case RuleTarget.HOST -> Placement.normalize(text);
+            case RuleTarget.ZONE -> text.strip().toLowerCase(Locale.ROOT);
+            default -> text;
+        };
         require(
                 conditions.computeIfAbsent(name, first -> value).equals(value),
                 Excerpt.of(name) + " has two values; use one rule for each");

@@ -128,7 +128,11 @@ final class PageDocuments {
      * @param links the state of its link to each peer, by name
      * @param outage describes the outage that a demo stages there
      */
-    record Summary(String node, Map<String, String> links, List<Hold> holds, @Nullable String outage) {}
+    record Summary(
+            String node,
+            Map<String, String> links,
+            List<Hold> holds,
+            @Nullable String outage) {}
 
     /**
      * Instances that a node lists although they do not renew.

@@ -54,10 +54,11 @@ record UnlistedSearch(NodeContext node, Namespace namespace, String host) {
         if (!list.isDerived()) {
             return Stream.empty();
         }
-        return node.outages().verdicts().in(namespace).stream().flatMap(verdict -> Stream.ofNullable(
-                        list.origin(verdict.application().shown()))
-                .filter(origin -> !origin.equals(namespace))
-                .flatMap(origin -> ownInstances(verdict, origin)));
+        return node.outages().verdicts().in(namespace).stream()
+                .flatMap(verdict -> Stream.ofNullable(
+                                list.origin(verdict.application().shown()))
+                        .filter(origin -> !origin.equals(namespace))
+                        .flatMap(origin -> ownInstances(verdict, origin)));
     }
 
     private Stream<Unlisted> ownInstances(ApplicationVerdict verdict, Namespace origin) {

@@ -50,9 +50,10 @@ public final class SignInResource {
     private final boolean needsTls;
 
     public SignInResource(NodeContext node) {
-        exchange = node.issuers().flatMap(issuers -> issuers.signIn()
-                .map(source ->
-                        new CodeExchange(issuers, source, node.environment().wall())));
+        exchange = node.issuers()
+                .flatMap(issuers -> issuers.signIn()
+                        .map(source -> new CodeExchange(
+                                issuers, source, node.environment().wall())));
         access = node.access();
         needsTls = node.config().needsTls();
         responses = node.http().workers().executor(WorkerPool.RESPONSES);

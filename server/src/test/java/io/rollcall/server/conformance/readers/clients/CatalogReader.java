@@ -17,7 +17,8 @@ final class CatalogReader extends PollingReader {
                 .map(entries -> elements(entries)
                         .map(entry -> entry.path("Service"))
                         .collect(Collectors.toMap(
-                                service -> service.path("Address").asText(), service -> Shown.of(
+                                service -> service.path("Address").asText(),
+                                service -> Shown.of(
                                                 "UP",
                                                 service.at("/Weights/Passing").asDouble(),
                                                 service.path("Meta"))

@@ -19,7 +19,11 @@ final class LongPolls {
     private @Nullable Poll answered;
 
     /** @param answer null unless the node has answered at once */
-    private record Poll(VirtualNode node, int starts, HttpConnection connection, @Nullable HttpAnswer answer) {}
+    private record Poll(
+            VirtualNode node,
+            int starts,
+            HttpConnection connection,
+            @Nullable HttpAnswer answer) {}
 
     record Polled(VirtualNode node, JsonNode document) {
         boolean hasNews() {

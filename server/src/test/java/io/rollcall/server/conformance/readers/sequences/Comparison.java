@@ -99,8 +99,9 @@ final class Comparison {
             Optional<Mismatch> mismatch =
                     behind.isEmpty() ? mismatchOfRoutes().or(this::mismatchOfOperator) : mismatch(behind.get(0));
             if (mismatch.isEmpty()) {
-                addresses.stream().filter(address -> address.number > 0).forEach(address -> runningNodes()
-                        .forEach(node -> tally.count(answers(address, node))));
+                addresses.stream()
+                        .filter(address -> address.number > 0)
+                        .forEach(address -> runningNodes().forEach(node -> tally.count(answers(address, node))));
                 round++;
                 noteUsable();
                 return;

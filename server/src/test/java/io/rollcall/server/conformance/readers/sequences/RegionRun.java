@@ -83,27 +83,26 @@ final class RegionRun implements Run {
         System.out.printf("%4d s  %s%n", east.cluster.second(), step);
         List<VirtualNode> nodes = region.cluster.members();
         VirtualNode node = nodes.get((step.text("at", "a").charAt(0) - 'a') % nodes.size());
-        int seconds =
-                switch (step.verb()) {
-                    case CRASH -> crash(region, ip, step);
-                    case CUT -> cut(region, step.has("at") ? List.of(node) : nodes, step);
-                    case HEAL -> {
-                        nodes.forEach(each -> region.link(each, Link.OPEN));
-                        yield 0;
-                    }
-                    case SPLIT -> {
-                        region.cluster.isolate(node);
-                        pass(LEASE / 2);
-                        region.cluster.heal();
-                        yield 0;
-                    }
-                    case RESTART -> restart(region, node, step);
-                    case RESTART_ALL -> restartAll(region, step);
-                    default -> {
-                        change(region, ip, node, step);
-                        yield 0;
-                    }
-                };
+        int seconds = switch (step.verb()) {
+            case CRASH -> crash(region, ip, step);
+            case CUT -> cut(region, step.has("at") ? List.of(node) : nodes, step);
+            case HEAL -> {
+                nodes.forEach(each -> region.link(each, Link.OPEN));
+                yield 0;
+            }
+            case SPLIT -> {
+                region.cluster.isolate(node);
+                pass(LEASE / 2);
+                region.cluster.heal();
+                yield 0;
+            }
+            case RESTART -> restart(region, node, step);
+            case RESTART_ALL -> restartAll(region, step);
+            default -> {
+                change(region, ip, node, step);
+                yield 0;
+            }
+        };
         settle(region, seconds + LAG);
         return true;
     }

@@ -41,11 +41,14 @@ public final class Sequences {
     /** Also fails if the run skips a step, because the sequence would then test less than it says. */
     public void check(String text) {
         Sequence sequence = Sequence.parse(text);
-        run(sequence, run -> sequence.steps().forEach(step -> {
-                    if (!run.take(step)) {
-                        throw new AssertionError("the step is impossible, or too near to a border of time: " + step);
-                    }
-                }))
+        run(
+                        sequence,
+                        run -> sequence.steps().forEach(step -> {
+                            if (!run.take(step)) {
+                                throw new AssertionError(
+                                        "the step is impossible, or too near to a border of time: " + step);
+                            }
+                        }))
                 .ifPresent(this::report);
     }
 

@@ -38,10 +38,7 @@ class ProblemCodeTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
-                    """
+    @CsvSource(delimiter = '|', textBlock = """
             TLS_REQUIRED        | {"title":"TLS required","detail":"this port speaks TLS: use https, and replace"}
             TLS_REQUIRED        | TLS required: this port speaks TLS: use https
             TLS_REQUIRED        | {"code":10001,"message":"this port speaks TLS: turn it on in the client"}

@@ -28,9 +28,7 @@ public final class Nginx implements AutoCloseable {
                 .replace("/etc/nginx/registry.pem", identity.certificate().toString())
                 .replace("/etc/nginx/registry.key", identity.key().toString());
         assertThat(documented).contains("127.0.0.1:" + nodePort, "listen 127.0.0.1:" + port);
-        Path file = Files.writeString(
-                folder.resolve("nginx.conf"),
-                """
+        Path file = Files.writeString(folder.resolve("nginx.conf"), """
                 daemon off;
                 master_process off;
                 pid nginx.pid;
@@ -43,8 +41,7 @@ public final class Nginx implements AutoCloseable {
                     fastcgi_temp_path fastcgi;
                     scgi_temp_path scgi;
                     uwsgi_temp_path uwsgi;
-                """
-                        + documented + "}\n");
+                """ + documented + "}\n");
         process = TestProcess.start(
                 new ProcessBuilder(program().toString(), "-e", "stderr", "-p", folder + "/", "-c", file.toString()),
                 line -> {});

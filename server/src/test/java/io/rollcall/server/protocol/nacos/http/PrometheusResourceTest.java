@@ -95,16 +95,14 @@ class PrometheusResourceTest {
     @Test
     @Tag("system")
     void prometheus_discovers_the_targets() throws IOException {
-        Path config = Files.writeString(
-                folder.resolve("prometheus.yml"),
-                """
+        Path config =
+                Files.writeString(folder.resolve("prometheus.yml"), """
                 scrape_configs:
                   - job_name: nacos
                     http_sd_configs:
                       - url: %s
                         basic_auth: {username: all, password: "%s"}
-                """
-                        .formatted(api.url(), AccessList.secret("all")));
+                """.formatted(api.url(), AccessList.secret("all")));
         String promtool =
                 Needs.program("promtool", "apt-get install prometheus").toString();
 

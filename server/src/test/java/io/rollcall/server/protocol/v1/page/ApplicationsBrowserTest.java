@@ -101,16 +101,12 @@ class ApplicationsBrowserTest extends HeadlessBrowserTest {
         browser.executeScript("document.body.style.font = '16px monospace'");
         see("#instances td.home", "steered");
 
-        assertThat(
-                        strings(
-                                """
+        assertThat(strings("""
                 return [...document.querySelectorAll('#instances :is(.name, .address, .zone) bdi')].map((text) => {
                   const range = document.createRange();
                   range.selectNodeContents(text);
                   return range.getClientRects().length;
-                })"""))
-                .as("lines")
-                .containsExactly("1", "1", "1");
+                })""")).as("lines").containsExactly("1", "1", "1");
     }
 
     @Test

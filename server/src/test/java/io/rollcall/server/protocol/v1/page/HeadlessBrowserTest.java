@@ -34,8 +34,7 @@ abstract class HeadlessBrowserTest {
     private static final String INSTALL = "apt-get install chromium chromium-driver";
 
     /** Clicks an element if a mouse could, in one step. The driver takes two, and misses if the page moves between. */
-    private static final String CLICK =
-            """
+    private static final String CLICK = """
             const target = arguments[0];
             target.scrollIntoView({block: 'center'});
             const box = target.getClientRects()[0];

@@ -28,8 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @LongRun
 class KeycloakBrowserTest extends HeadlessBrowserTest {
     /** The realm that a company already has before it follows the manual. */
-    private static final String REALM =
-            """
+    private static final String REALM = """
             {"realm": "main", "enabled": true, "groups": [{"name": "team-shop"}], "users": [{
               "username": "alice", "enabled": true, "firstName": "Alice", "lastName": "Example", "email": "alice@example.org",
               "groups": ["/team-shop"], "credentials": [{"type": "password", "value": "alice-password"}]}]}

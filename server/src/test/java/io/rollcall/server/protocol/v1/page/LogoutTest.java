@@ -41,9 +41,10 @@ class LogoutTest {
 
     /** The virtual network replaces the feature that reads the cluster secret. */
     private void useOneKey() {
-        cluster.nodes().forEach(each -> Objects.requireNonNull(each.node.access())
-                .credentials()
-                .useClusterSecrets(List.of(new byte[32])));
+        cluster.nodes()
+                .forEach(each -> Objects.requireNonNull(each.node.access())
+                        .credentials()
+                        .useClusterSecrets(List.of(new byte[32])));
     }
 
     private String logIn(String name) {

@@ -241,8 +241,10 @@ class PageDocumentsTest {
             List<LocalNode> nodes = cluster.nodes();
             cluster.node("a").persist(database);
             cluster.settle();
-            cluster.time.passUntil("all nodes have the verdict", () -> nodes.stream()
-                    .allMatch(each -> each.stored(database.key()).status() == InstanceStatus.DOWN));
+            cluster.time.passUntil(
+                    "all nodes have the verdict",
+                    () -> nodes.stream()
+                            .allMatch(each -> each.stored(database.key()).status() == InstanceStatus.DOWN));
 
             // The check may just have moved to another node, which needs its timer to take it over.
             for (LocalNode each : nodes) {

@@ -55,8 +55,7 @@ class PreviewBrowserTest extends HeadlessBrowserTest {
     void the_node_is_asked_for_survivors_when_the_user_confirms() {
         visit("#app=ORDERS&id=o-1");
         // A hidden tab does not poll. It gets one preview, so only the confirmation can notice the loss.
-        browser.executeScript(
-                """
+        browser.executeScript("""
                 const send = fetch;
                 window.fetch = (url, options) => {
                   if (String(url).includes('page/preview')) Object.defineProperty(document, 'hidden', {value: true});

@@ -43,8 +43,7 @@ class ScreenshotsBrowserTest extends HeadlessBrowserTest {
             "page-cluster.png");
 
     /** Returns controls without a name, and texts whose contrast is below WCAG's 4.5. */
-    private static final String FAULTS =
-            """
+    private static final String FAULTS = """
             const luminance = (colour) => colour.match(/[\\d.]+/g).slice(0, 3).map((part) => part / 255)
                 .map((part) => part <= 0.04045 ? part / 12.92 : ((part + 0.055) / 1.055) ** 2.4)
                 .reduce((sum, part, i) => sum + part * [0.2126, 0.7152, 0.0722][i], 0.05);
@@ -62,8 +61,7 @@ class ScreenshotsBrowserTest extends HeadlessBrowserTest {
             """;
 
     /** Returns the buttons that the edge of the window, or of an element around them, cuts off. */
-    private static final String OUT_OF_SIGHT =
-            """
+    private static final String OUT_OF_SIGHT = """
             return [...document.querySelectorAll('.action button, .buttons button, dialog button')].filter((button) => {
                 const box = button.getBoundingClientRect();
                 for (let around = button.parentElement; around; around = around.parentElement) {
@@ -76,8 +74,7 @@ class ScreenshotsBrowserTest extends HeadlessBrowserTest {
             """;
 
     /** Returns the statuses, versions and shares that need scrolling, or that the column of actions covers. */
-    private static final String HIDDEN_CELLS =
-            """
+    private static final String HIDDEN_CELLS = """
             return [...document.querySelectorAll('#instances td:is(.status, .version, .weight)')].filter((cell) =>
                 cell.getBoundingClientRect().right - 1 > Math.min(cell.closest('.table').getBoundingClientRect().right,
                     cell.parentElement.querySelector('.action')?.getBoundingClientRect().left ?? Infinity)

@@ -53,9 +53,7 @@ class SignInBrowserTest extends HeadlessBrowserTest {
         this.folder = folder;
         PrivateFile.create(folder.resolve("client-secret"), SECRET);
         PrivateFile.create(folder.resolve("cluster-secret"), "0123456789abcdef".repeat(4));
-        PrivateFile.create(
-                folder.resolve("access"),
-                """
+        PrivateFile.create(folder.resolve("access"), """
                 admins  admin               company:groups=/admins
                 staff   read@*              company:groups=/staff
                 teams   operate@{ns}        company:groups=/team-{ns}
@@ -188,8 +186,7 @@ class SignInBrowserTest extends HeadlessBrowserTest {
     void a_valid_code_with_another_state_is_not_redeemed() {
         start(NODE_PORT);
         load(ROOT);
-        browser.executeScript(
-                """
+        browser.executeScript("""
                 addEventListener('pagehide', () => {
                   const key = sessionStorage.key(0);
                   sessionStorage[key] = JSON.stringify({...JSON.parse(sessionStorage[key]), state: 'other'});

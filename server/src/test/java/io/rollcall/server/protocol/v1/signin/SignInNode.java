@@ -30,10 +30,7 @@ public final class SignInNode implements AutoCloseable {
                 request -> new TestIssuer.Response(
                         200, Map.of("id_token", issuer.sign(claims), "access_token", "opaque")));
         accessFile = new AccessList(folder).add("ops", "admin").path();
-        SyncedFile.update(
-                accessFile,
-                Files.readString(accessFile)
-                        + """
+        SyncedFile.update(accessFile, Files.readString(accessFile) + """
                 admins  admin         company:groups=admins
                 teams   operate@{ns}  company:groups=team-{ns}
                 staff   read          company:units=*

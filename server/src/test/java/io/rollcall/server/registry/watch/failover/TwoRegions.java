@@ -91,7 +91,8 @@ final class TwoRegions {
         return (filter.names().isEmpty() ? list.applications() : List.of("APP0"))
                 .stream()
                         .flatMap(application -> list.instances(application).stream())
-                        .collect(Collectors.toMap(shown -> shown.key().id(), shown -> shown.status()
-                                .name()));
+                        .collect(Collectors.toMap(
+                                shown -> shown.key().id(),
+                                shown -> shown.status().name()));
     }
 }

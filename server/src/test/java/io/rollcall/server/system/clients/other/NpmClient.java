@@ -33,8 +33,9 @@ final class NpmClient implements AutoCloseable {
     static NpmClient start(Path script, ServerProcess server, String app, String id, String fetches) {
         ProcessBuilder program = new ProcessBuilder("node", script.toString(), server.serviceUrl(), app, id, fetches)
                 .redirectError(script.resolveSibling(id + ".log").toFile());
-        server.setup().ifPresent(setup -> program.environment()
-                .put("NODE_EXTRA_CA_CERTS", setup.trusted().toString()));
+        server.setup()
+                .ifPresent(setup -> program.environment()
+                        .put("NODE_EXTRA_CA_CERTS", setup.trusted().toString()));
         NpmClient client = new NpmClient(program);
         client.awaitTold("started", 1);
         return client;

@@ -22,8 +22,7 @@ abstract class OtherClientShapesContract extends ClientContract {
     /** eureka-js-client needs minimal registrations, exact statuses, and numeric ports in deltas. */
     @Test
     void the_javascript_client_registers_renews_reads_and_cancels() {
-        String body =
-                """
+        String body = """
                 {"instance":{"app":"npm-app","instanceId":"npm-1","hostName":"npm-host","ipAddr":"127.0.0.1",\
                 "port":{"$":8080,"@enabled":true},"vipAddress":"npm-vip","dataCenterInfo":{\
                 "@class":"com.netflix.appinfo.InstanceInfo$DefaultDataCenterInfo","name":"MyOwn"},"status":"UP"}}""";
@@ -67,8 +66,7 @@ abstract class OtherClientShapesContract extends ClientContract {
     void the_dotnet_client_registers_renews_reads_and_cancels() {
         String[] headers = {"Accept", "application/json", "X-Discovery-AllowRedirect", "false"};
         String path = "apps/DOTNET/box%3Adotnet%3A5000";
-        String body =
-                """
+        String body = """
                 {"instance":{"instanceId":"box:dotnet:5000","app":"DOTNET","ipAddr":"192.0.2.8","sid":"na",
                 "port":{"@enabled":"true","$":5000},"securePort":{"@enabled":"false","$":0},
                 "homePageUrl":"http://box:5000/","vipAddress":"dotnet","secureVipAddress":"dotnet","countryId":1,
@@ -101,8 +99,7 @@ abstract class OtherClientShapesContract extends ClientContract {
     @Test
     void the_python_client_registers_renews_reads_and_cancels() {
         String path = "apps/PYTHON/box%3A192.0.2.5%3Apython%3A9090";
-        String body =
-                """
+        String body = """
                 {"instance": {"instanceId": "box:192.0.2.5:python:9090", "hostName": "box", "app": "PYTHON",
                 "ipAddr": "192.0.2.5", "status": "UP", "overriddenstatus": "UNKNOWN",
                 "port": {"$": 9090, "@enabled": "true"}, "securePort": {"$": 9443, "@enabled": "false"},
@@ -143,8 +140,7 @@ abstract class OtherClientShapesContract extends ClientContract {
     @Test
     void the_go_client_registers_renews_reads_and_cancels_with_xml() {
         String[] xml = {"Content-Type", "application/xml", "Accept", "application/xml"};
-        String body =
-                """
+        String body = """
                 <instance><instanceId>go-1</instanceId><hostName>gopher</hostName><app>GO</app>\
                 <ipAddr>192.0.2.6</ipAddr><vipAddress>go</vipAddress><secureVipAddress>go</secureVipAddress>\
                 <status>UP</status><overriddenstatus></overriddenstatus><homePageUrl></homePageUrl>\
@@ -185,8 +181,7 @@ abstract class OtherClientShapesContract extends ClientContract {
     @Test
     void the_go_client_registers_renews_reads_and_cancels_with_json() {
         String[] json = with(JSON, "Content-Type", "application/json");
-        String body =
-                """
+        String body = """
                 {"instance":{"instanceId":"go-2","hostName":"gopher","app":"GO-JSON","ipAddr":"192.0.2.6",\
                 "vipAddress":"go-json","secureVipAddress":"go-json","status":"UP","overriddenstatus":"",\
                 "homePageUrl":"","statusPageUrl":"","healthCheckUrl":"","countryId":0,\

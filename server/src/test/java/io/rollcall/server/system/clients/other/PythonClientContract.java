@@ -32,8 +32,9 @@ abstract class PythonClientContract extends ClientContract {
     void an_application_registers_renews_reads_and_cancels() {
         ProcessBuilder program =
                 new ProcessBuilder("python3", "src/test/resources/python/client.py", serviceUrl, "SEED");
-        server.setup().ifPresent(setup -> program.environment()
-                .put("SSL_CERT_FILE", setup.trusted().toString()));
+        server.setup()
+                .ifPresent(setup -> program.environment()
+                        .put("SSL_CERT_FILE", setup.trusted().toString()));
         try (TestProcess client = python(program)) {
             client.awaitLine(Pattern.compile("found seed-1"), PATIENCE);
             await().until(() -> answered("PUT", "apps/PY-SHOP/py-1\\?.*", 200) >= 2);

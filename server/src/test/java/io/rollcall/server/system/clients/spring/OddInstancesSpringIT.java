@@ -15,8 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("system")
 class OddInstancesSpringIT {
     /** Registration of an EC2 instance by hudl/fargo: a data centre named Amazon without its class. */
-    private static final String GO =
-            """
+    private static final String GO = """
             <instance><instanceId>go-1</instanceId><app>GO</app><hostName>gopher</hostName><ipAddr>192.0.2.6</ipAddr>\
             <vipAddress>go</vipAddress><status>UP</status><dataCenterInfo><name>Amazon</name><metadata>\
             <instance-id>i-01</instance-id><ami-id>ami-01</ami-id></metadata></dataCenterInfo></instance>""";
@@ -32,8 +31,9 @@ class OddInstancesSpringIT {
                                 .getApplication("GO")
                                 .getByInstanceId("go-1")
                                 .getDataCenterInfo())
-                        .isInstanceOfSatisfying(AmazonInfo.class, amazon -> assertThat(amazon.getMetadata())
-                                .containsEntry("ami-id", "ami-01"));
+                        .isInstanceOfSatisfying(
+                                AmazonInfo.class,
+                                amazon -> assertThat(amazon.getMetadata()).containsEntry("ami-id", "ami-01"));
 
                 String db =
                         "{\"instance\":{\"hostName\":\"db.example\",\"ipAddr\":\"127.0.0.1\",\"port\":{\"$\":5432,\"@enabled\":\"true\"}}}";
