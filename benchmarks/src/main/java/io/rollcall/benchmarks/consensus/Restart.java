@@ -144,7 +144,7 @@ final class Restart {
         }
         Map<Server, Double> ready = new HashMap<>();
         Map<Server, Double> shown = new HashMap<>();
-        byte[] lastEntry = HttpConnection.get(LoadRequest.path(instances.get(instances.size() - 1)));
+        byte[] lastEntry = HttpConnection.get(LoadRequest.path(instances.getLast()));
         started.keySet().forEach(Server::awaitListening);
         Pace.await("all nodes to show all entries", TIMEOUT, POLL_INTERVAL, () -> {
             for (Map.Entry<Server, Long> each : started.entrySet()) {

@@ -75,7 +75,7 @@ public final class Crowd implements AutoCloseable {
                 port,
                 count - 1,
                 watcher -> List.of(),
-                members.get(members.size() - 1).scanner.token());
+                members.getLast().scanner.token());
     }
 
     private void join(int port, int count, IntFunction<List<String>> applications, String token) throws IOException {

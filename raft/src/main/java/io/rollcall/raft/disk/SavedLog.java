@@ -73,7 +73,7 @@ public record SavedLog(Optional<SnapshotName> snapshot, List<LogEntryProto> tail
     /** Position of the last entry; its index is -1 if there is none. */
     public TermIndex last() {
         if (!tail.isEmpty()) {
-            return TermIndex.valueOf(tail.get(tail.size() - 1));
+            return TermIndex.valueOf(tail.getLast());
         }
         return snapshot.map(saved -> TermIndex.valueOf(saved.term(), saved.index()))
                 .orElse(TermIndex.INITIAL_VALUE);

@@ -61,6 +61,6 @@ public record TableDigest(long checksum, List<BatchId> lastBatches) {
     }
 
     private BatchId last() {
-        return lastBatches.get(lastBatches.size() - 1);
+        return lastBatches.getLast();
     }
 }

@@ -55,7 +55,7 @@ public final class LogCheck {
             due = check(file, snapshot);
         }
         requireApplied(Math.max(due - 1, snapshot));
-        LogFile last = files.isEmpty() ? null : files.get(files.size() - 1);
+        LogFile last = files.isEmpty() ? null : files.getLast();
         if (last != null && last.open() && due <= snapshot) {
             // A leader applies entries that the followers have written before it has written them itself, so it may be
             // killed with a snapshot that is newer than its log. The engine would then drop all older files but

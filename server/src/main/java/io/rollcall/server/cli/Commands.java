@@ -216,7 +216,7 @@ public final class Commands {
             return helped;
         }
         List<CommandLine> path = parsed.asCommandLineList();
-        CommandLine named = path.get(path.size() - 1);
+        CommandLine named = path.getLast();
         try {
             if (named.getCommand() instanceof Subcommand command) {
                 if (!(command instanceof SettingsCommand)) {

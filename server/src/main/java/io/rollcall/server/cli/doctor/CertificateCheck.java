@@ -48,7 +48,7 @@ record CertificateCheck(Config config, InstantSource wall, List<String> ownHosts
         if (own.isEmpty() || authorities.isEmpty()) {
             return;
         }
-        X509Certificate last = own.get(own.size() - 1);
+        X509Certificate last = own.getLast();
         if (!authorities.contains(last) && authorities.stream().noneMatch(authority -> hasSigned(authority, last))) {
             found.add(Finding.problem(
                     chain.name() + ": the certificate is signed by "

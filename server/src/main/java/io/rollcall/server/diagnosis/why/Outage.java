@@ -55,7 +55,7 @@ public record Outage(
     /** Advises on the last loss, which has the newest cause. */
     private String next() {
         String onHost = host == null ? "" : "See whether host " + host + " runs. ";
-        return switch (lost.get(lost.size() - 1).cause()) {
+        return switch (lost.getLast().cause()) {
             case "HELD" ->
                 onHost + "Start each process that has ended. A held instance recovers at its next heartbeat.";
             case "DOWN", "UNKNOWN", "STARTING" -> "See what the health check of each lost instance reports.";

@@ -241,7 +241,7 @@ final class Layer {
         List<ApplicationView> applications = isSwitch ? sources.applications(name) : List.of();
         if (!applications.isEmpty() && applications.equals(state.sources.applications(name))) {
             listener.switched(
-                    applications.get(applications.size() - 1).instances().get(0).key());
+                    applications.getLast().instances().get(0).key());
         }
         return choice;
     }

@@ -167,6 +167,6 @@ final class NamespaceEvents {
     }
 
     private static InstanceEvent last(List<InstanceEvent> events) {
-        return events.get(events.size() - 1);
+        return events.getLast();
     }
 }

@@ -57,6 +57,6 @@ final class NamespaceLists {
     }
 
     private static boolean hasLastPage(List<ListPage> pages) {
-        return !pages.isEmpty() && pages.get(pages.size() - 1).next().isEmpty();
+        return !pages.isEmpty() && pages.getLast().next().isEmpty();
     }
 }

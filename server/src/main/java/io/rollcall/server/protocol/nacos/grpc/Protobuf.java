@@ -26,7 +26,7 @@ record Protobuf(ByteString bytes) {
     /** The value of a field that is not repeated; empty if it is absent. */
     Protobuf last(int field) {
         List<Protobuf> values = all(field);
-        return values.isEmpty() ? new Protobuf(ByteString.EMPTY) : values.get(values.size() - 1);
+        return values.isEmpty() ? new Protobuf(ByteString.EMPTY) : values.getLast();
     }
 
     /** @throws MalformedDocumentException if this is no message */
