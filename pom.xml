@@ -122,6 +122,8 @@
     <test.forks>2</test.forks>
     <!-- Ends a test that hangs. No test of the first level has a limit of its own. -->
     <test.limit>10m</test.limit>
+    <!-- Failsafe itself ignores -DskipTests. -->
+    <skipITs>${skipTests}</skipITs>
     <!-- The first level of tests. The profile `system` selects the second. -->
     <excludedGroups>system</excludedGroups>
     <!-- The output of a test class goes to target/*-reports/CLASS-output.txt. -->

@@ -240,8 +240,7 @@ final class Layer {
         }
         List<ApplicationView> applications = isSwitch ? sources.applications(name) : List.of();
         if (!applications.isEmpty() && applications.equals(state.sources.applications(name))) {
-            listener.switched(
-                    applications.getLast().instances().get(0).key());
+            listener.switched(applications.getLast().instances().get(0).key());
         }
         return choice;
     }

@@ -6,7 +6,11 @@ import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.LeaseTerms;
 import io.rollcall.client.model.Port;
 import io.rollcall.testkit.Eventually;
+import java.io.IOException;
 import java.io.PrintStream;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
@@ -34,7 +38,7 @@ final class TroubledApplication {
     private TroubledApplication() {}
 
     /** Takes the trouble, the URL of a closed port and that of a node. */
-    public static void main(String[] arguments) throws InterruptedException {
+    public static void main(String[] arguments) throws InterruptedException, IOException {
         // A full heap kills threads of the client. Awaitility would otherwise catch their errors later, and rethrow
         // them here.
         Awaitility.doNotCatchUncaughtExceptionsByDefault();
@@ -56,6 +60,7 @@ final class TroubledApplication {
             client.awaitReady(LIMIT);
             awaitRenewalAndUpdate(client, app, "first");
             if (trouble == Trouble.FULL_HEAP) {
+                closeOneConnection(URI.create(arguments[2]));
                 fillHeap();
                 awaitRenewalAndUpdate(client, app, "second");
             }
@@ -92,6 +97,15 @@ final class TroubledApplication {
                 throw new LinkageError("planted");
             }
         });
+    }
+
+    /**
+     * Java initializes some of its own classes when it first closes a connection. If the heap is full at that moment, no
+     * code in the JVM can ever close a socket again. A real application has closed connections before.
+     */
+    private static void closeOneConnection(URI node) throws IOException {
+        SocketChannel.open(new InetSocketAddress(node.getHost(), node.getPort()))
+                .close();
     }
 
     private static void fillHeap() {
