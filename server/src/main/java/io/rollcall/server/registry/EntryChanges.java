@@ -78,9 +78,8 @@ record EntryChanges(Replica replica, EntryProposals proposals, InstanceHistory h
                         set.status() == InstanceStatus.UP ? replica.entryKeys().noted(set.key()) : null;
                 InstanceStatus shown = StatusRules.shown(EncodedInstance.of(state.stated()), status.override(), health);
                 yield status.overriddenAsAtEureka(set.status(), shown)
-                        // Store OUT_OF_SERVICE as an override, so that the drain survives the next registration, which
-                        // may
-                        // report UP.
+                        // Store OUT_OF_SERVICE as an override, so that the drain survives the next registration,
+                        // which may report UP.
                         .or(() -> Optional.of(shown)
                                 .filter(InstanceStatus.OUT_OF_SERVICE::equals)
                                 .map(status::overridden))
