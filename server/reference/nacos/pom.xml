@@ -69,7 +69,7 @@
     <dependency>
       <groupId>org.apache.dubbo</groupId>
       <artifactId>dubbo</artifactId>
-      <version>3.3.6</version>
+      <version>3.3.8</version>
       <scope>provided</scope>
     </dependency>
     <!-- What only the older clients need. -->

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
+import java.lang.reflect.Field;
 import java.nio.charset.Charset;
 import java.time.InstantSource;
 import java.util.Properties;
@@ -20,6 +21,7 @@ public final class Main {
 
     public static void main(String[] arguments) {
         JdkDns.forgetSoon();
+        skipUnsafeWarning();
         enableCommonPool(System.getProperties(), Runtime.getRuntime().availableProcessors());
         // No option has such a type, and picocli would load these classes for each command.
         System.setProperty("picocli.converters.excludes", "java\\.sql\\..*");
@@ -42,6 +44,20 @@ public final class Main {
     static void enableCommonPool(Properties system, int processors) {
         if (processors <= 2) {
             system.putIfAbsent("java.util.concurrent.ForkJoinPool.common.parallelism", "2");
+        }
+    }
+
+    /**
+     * Ratis and Netty use {@code sun.misc.Unsafe}. The JVM warns of that in four lines that bypass the log's format, and
+     * that no operator can act on. The start script has a flag against it, but a jar's manifest cannot set that flag.
+     */
+    private static void skipUnsafeWarning() {
+        try {
+            Field warned = Class.forName("sun.misc.Unsafe").getDeclaredField("memoryAccessWarned");
+            warned.setAccessible(true);
+            warned.setBoolean(null, true);
+        } catch (ReflectiveOperationException _) {
+            // A later Java prints its warning.
         }
     }
 

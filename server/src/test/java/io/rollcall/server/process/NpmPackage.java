@@ -15,7 +15,7 @@ public final class NpmPackage {
 
     /** Installs the program in a folder, and returns its path there. Skips the test if there is no Node.js. */
     public static Path install(Path program, Path folder) throws IOException {
-        Needs.program("npm", "Node.js 26");
+        Needs.program("npm", "download Node.js 26 from nodejs.org");
         Files.createDirectories(folder);
         for (String file : List.of(
                 "package.json", "package-lock.json", program.getFileName().toString())) {
