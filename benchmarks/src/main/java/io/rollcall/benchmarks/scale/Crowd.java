@@ -71,11 +71,7 @@ public final class Crowd implements AutoCloseable {
     /** Connects watchers of everything. All others start at the token of the first, which saves their snapshots. */
     public void joinWithoutSnapshots(int port, int count) throws IOException {
         join(port, 1);
-        join(
-                port,
-                count - 1,
-                watcher -> List.of(),
-                members.getLast().scanner.token());
+        join(port, count - 1, watcher -> List.of(), members.getLast().scanner.token());
     }
 
     private void join(int port, int count, IntFunction<List<String>> applications, String token) throws IOException {
