@@ -68,7 +68,8 @@
     <!-- Preact 10.28.0 loses rows of a table. -->
     <preact.version>10.26.4</preact.version>
     <uplot.version>1.6.30</uplot.version>
-    <ratis.version>3.3.1</ratis.version>
+    <!-- A full disk can leave raft-meta.conf empty, and Ratis 3.3.1 then never starts again. PersistentDiskIT shows it. -->
+    <ratis.version>3.3.0</ratis.version>
     <!-- The ones that Ratis, Jersey and Woodstox are built with. -->
     <ratis.thirdparty.version>1.1.0</ratis.thirdparty.version>
     <jaxrs.version>4.0.0</jaxrs.version>

@@ -132,7 +132,10 @@ class PersistentDiskIT {
                 assertThat(c.raft().path("why").asText()).contains("No space left on device");
             });
             disk.clear();
-            new LedgerEntry("more", 1).awaitPut(c);
+            Eventually.asserted(
+                    () -> assertThat(new LedgerEntry("more", 1).put(c).isGood())
+                            .as(cluster::output)
+                            .isTrue());
             assertThat(LedgerEntry.awaitEqual(cluster.nodes)).containsOnlyKeys("first", "more");
         }
     }
