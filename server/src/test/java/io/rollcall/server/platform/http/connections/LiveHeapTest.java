@@ -13,6 +13,7 @@ import io.rollcall.testkit.Ports;
 import io.rollcall.testkit.TestIdentity;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryType;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,9 +39,16 @@ class LiveHeapTest {
     /** Less than one answer. */
     private static final long TOLERANCE_BYTES = 5 << 20;
 
+    private static final String STREAMED = "/v1/health/service/large";
+
     private int version;
 
     private record Read(int port, String path, @Nullable SSLContext tls) {
+
+        /** The budget counts more than this once each client has stalled. A streamed answer is never whole in the heap. */
+        long stalledBytes() {
+            return path.equals(STREAMED) ? 0 : (long) CLIENTS * INSTANCES * INSTANCE_BYTES;
+        }
 
         HttpConnection connect() throws IOException {
             return tls == null ? new HttpConnection(port) : new HttpConnection(port, tls);
@@ -72,7 +80,7 @@ class LiveHeapTest {
                     new Read(node.port(), "/eureka/apps/LARGE", trusted),
                     new Read(nacosPort, nacos, null),
                     new Read(nacosPort, nacos, trusted),
-                    new Read(node.port(), "/v1/health/service/large", null));
+                    new Read(node.port(), STREAMED, null));
             replaceAll(node);
             for (Read read : reads) {
                 // The first read loads classes and starts threads.
@@ -104,7 +112,8 @@ class LiveHeapTest {
             client.send(HttpConnection.get(read.path));
             client.read(true).expect(200);
         }
-        Eventually.until(() -> node.budget.used(Share.UNREAD_ANSWERS) > 0);
+        // The node counts an answer only when the kernel takes no more of it, which is after the client has got the head.
+        Eventually.until(() -> node.budget.used(Share.UNREAD_ANSWERS) > read.stalledBytes());
         assertThat(uncountedBytes(node)).as("while clients wait: %s", read).isLessThan(limit);
         abort(clients);
         Eventually.until(() -> node.budget.used(Share.UNREAD_ANSWERS) == 0);
@@ -133,10 +142,16 @@ class LiveHeapTest {
         // Only every fourth collection of the serial collector frees all dead objects.
         for (int i = 0; i < 4; i++) {
             System.gc();
-            live = Math.min(
-                    live,
-                    ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
+            live = Math.min(live, bytesAfterCollection());
         }
         return live - Stream.of(Share.values()).mapToLong(node.budget::used).sum();
+    }
+
+    /** The heap's current use would include the allocation buffers that other threads have taken since the collection. */
+    private static long bytesAfterCollection() {
+        return ManagementFactory.getMemoryPoolMXBeans().stream()
+                .filter(pool -> pool.getType() == MemoryType.HEAP)
+                .mapToLong(pool -> pool.getCollectionUsage().getUsed())
+                .sum();
     }
 }
