@@ -116,30 +116,51 @@ public record PeerStreams(
             return false;
         }
         for (OutboxItem.Write write : push.writes()) {
-            if (write instanceof OutboxItem.Write.Whole whole) {
-                if (!shortfall.fits(whole.record())) {
+            RegistryRecord record = recordOf(write);
+            if (record == null || (write instanceof OutboxItem.Write.Whole && !shortfall.fits(record))) {
+                return false;
+            }
+            // If a covered write looks new, its writer was set back, and will write it again.
+            if (state.table().reached(record.dot().writer()) < record.dot().seq()) {
+                if (hasUnknownHome(record)) {
+                    state.count(ReplicationCounter.GAP);
                     return false;
                 }
-                mergeNew(whole.record());
-            } else if (write instanceof OutboxItem.Write.ByHash named) {
-                EncodedInstance content = contentOf(named);
-                if (content == null) {
-                    // An earlier write of the same batch has removed the content.
-                    return false;
-                }
-                mergeNew(new InstanceRecord(
-                        named.key(), named.version(), content, null, named.dot(), named.process(), named.hold()));
+                merger.merge(record);
             }
         }
         cluster.merged(writer, push.toSeq());
         return true;
     }
 
-    /** If a covered write looks new, its writer was set back, and will write it again. */
-    private void mergeNew(RegistryRecord record) {
-        if (state.table().reached(record.dot().writer()) < record.dot().seq()) {
-            merger.merge(record);
+    /** Returns null if an earlier write of the same batch has removed the content that the write names. */
+    private @Nullable RegistryRecord recordOf(OutboxItem.Write write) {
+        return switch (write) {
+            case OutboxItem.Write.Whole whole -> whole.record();
+            case OutboxItem.Write.ByHash named -> {
+                EncodedInstance content = contentOf(named);
+                yield content == null
+                        ? null
+                        : new InstanceRecord(
+                                named.key(), named.version(), content, null, named.dot(), named.process(), named.hold());
+            }
+        };
+    }
+
+    /**
+     * Whether a hold or an operator's change names a home that this node knows nothing about. That home would get a new
+     * lease here, although it may have stopped long ago. Only a pull brings its age and its stay.
+     */
+    private boolean hasUnknownHome(RegistryRecord record) {
+        if (!(record instanceof InstanceRecord instance) || !instance.isLive()) {
+            return false;
         }
+        NodeId home = instance.version().home();
+        return !home.equals(record.dot().writer())
+                && !home.equals(state.table().self())
+                && state.homes().of(home) == 0
+                && state.vouches().heardAt(home).isEmpty()
+                && !state.stays().has(home);
     }
 
     // Pulls

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.rollcall.client.model.Destination;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceStatus;
+import io.rollcall.replication.record.HoldReason;
 import io.rollcall.replication.replica.request.RequestOutcome;
 import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.ReplicationCounter;
@@ -18,6 +19,7 @@ import io.rollcall.replication.replica.values.ValueEdit;
 import io.rollcall.replication.sim.CallFault;
 import io.rollcall.replication.sim.Disk;
 import io.rollcall.replication.sim.Machine;
+import io.rollcall.replication.wire.PeerRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -306,6 +308,31 @@ class RestartHistoriesTest {
         start(5, a);
 
         assertThat(List.of(shown(a, "x").status(), shown(b, "x").status())).containsOnly(OUT_OF_SERVICE);
+    }
+
+    @ParameterizedTest(name = "the write is a hold: {0}")
+    @ValueSource(booleans = {true, false})
+    void a_pushed_write_does_not_bring_a_remembered_instance_without_its_stay(boolean isHold) {
+        crash(a, b);
+        start(ALONE_SECONDS, a);
+        story.register(a, up("x"));
+        crash(a);
+        start(ALONE_SECONDS, a);
+        HandNetwork.Hold allButPushes = story.network.hold(letter -> letter.kind() != PeerRequest.Kind.BATCH);
+        start(MINUTE, b);
+
+        if (isHold) {
+            a.replica().holds().found(Map.of(key("x"), HoldReason.CRASHED), Set.of());
+        } else {
+            a.replica().putMetadata(key("x"), Map.of("owner", "anna"), RequestOrigin.CLIENT);
+        }
+        story.pass(2);
+        assertThat(story.shows(b, "x")).isFalse();
+
+        allButPushes.lose();
+        story.pass(5);
+        assertThat(shown(b, "x").isRemembered()).isTrue();
+        story.allAgree();
     }
 
     @Test
