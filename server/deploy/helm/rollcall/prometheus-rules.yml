@@ -94,7 +94,7 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.instance }} does not answer Prometheus"
+          summary: "{{ $labels.instance }} does not respond to Prometheus"
           runbook: docs/runbook.md#a-node-is-down
 
       - alert: RollcallNotReady
@@ -131,7 +131,7 @@ groups:
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.peer }} lacks writes of {{ $labels.instance }}, although it answers"
+          summary: "{{ $labels.peer }} lacks writes of {{ $labels.instance }}, although it responds"
           runbook: docs/runbook.md#nodes-show-different-lists
 
       - alert: RollcallListsDiffer
@@ -180,7 +180,7 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} refuses {{ $labels.op }} with 5xx"
+          summary: "{{ $labels.instance }} rejects {{ $labels.op }} with 5xx"
           runbook: docs/runbook.md#clients-get-429-503-or-507
 
       - alert: RollcallLimitHit
@@ -238,7 +238,7 @@ groups:
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} will soon refuse persistent writes"
+          summary: "{{ $labels.instance }} will soon reject persistent writes"
           runbook: docs/runbook.md#persistent-writes-fail
 
       - alert: RollcallHeapNearlyFull

@@ -18,7 +18,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: critical, job: rollcall, instance: "a:8761" }
             exp_annotations:
-              summary: a:8761 does not answer Prometheus
+              summary: a:8761 does not respond to Prometheus
               runbook: docs/runbook.md#a-node-is-down
       - { eval_time: 5m, alertname: RollcallLinkDown, exp_alerts: [] }
 
@@ -51,7 +51,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: rollcall, instance: "a:8761", peer: "http://b:8761" }
             exp_annotations:
-              summary: http://b:8761 lacks writes of a:8761, although it answers
+              summary: http://b:8761 lacks writes of a:8761, although it responds
               runbook: docs/runbook.md#nodes-show-different-lists
 
   - name: lists do not differ by the copy of a remote
@@ -124,7 +124,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: rollcall, instance: "a:8761", op: "GET /{base}/apps" }
             exp_annotations:
-              summary: a:8761 refuses GET /{base}/apps with 5xx
+              summary: a:8761 rejects GET /{base}/apps with 5xx
               runbook: docs/runbook.md#clients-get-429-503-or-507
 
   - name: a full node alerts at once, until the refusals have ended; a body that is too large does not
@@ -204,7 +204,7 @@ tests:
         exp_alerts:
           - exp_labels: { severity: warning, job: rollcall, instance: "a:8761" }
             exp_annotations:
-              summary: a:8761 will soon refuse persistent writes
+              summary: a:8761 will soon reject persistent writes
               runbook: docs/runbook.md#persistent-writes-fail
 
   - name: a heap that stays full, not one that collections empty

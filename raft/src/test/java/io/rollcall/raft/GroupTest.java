@@ -440,7 +440,7 @@ class GroupTest {
                 .as("with its voice, one could lead that lacks what was acknowledged")
                 .isInstanceOf(ProposeResult.NoQuorum.class);
         assertThat(without.status().state()).isEqualTo(State.STARTING);
-        await(() -> behind.status().why().endsWith("but " + loses + " has none and " + keeps + " does not answer"));
+        await(() -> behind.status().why().endsWith("but " + loses + " has none and " + keeps + " does not respond"));
 
         stores.start(keeps);
         awaitSeq(without, 1);

@@ -328,7 +328,7 @@ public final class PeerReplicator {
 
         boolean unreachable = states.contains(ClusterView.Link.ONE_WAY) && !states.contains(ClusterView.Link.UP);
         return unreachable && loop.nanos() - synchronizer.endedAt() > silence.toNanos()
-                ? "peers answer this node, but nothing came from them for " + silence.toSeconds() + " s"
+                ? "peers respond to this node, but nothing came from them for " + silence.toSeconds() + " s"
                 : "";
     }
 }

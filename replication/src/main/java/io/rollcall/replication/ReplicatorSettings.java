@@ -23,7 +23,7 @@ public record ReplicatorSettings(
         @Setting(
                 value = "1s",
                 meaning =
-                        "How long the answer to a forwarded renewal may take before this node takes the instance over.")
+                        "How long the response to a forwarded heartbeat may take before this node takes the instance over.")
         Duration forwardTimeout,
 
         @Setting(

@@ -64,7 +64,7 @@ public final class DiskWatch {
         } finally {
             if (isStalled()) {
                 log.warn(
-                        "the disk of {} answers again after {} s",
+                        "the disk of {} responds again after {} s",
                         directory,
                         Duration.ofNanos(nanos.getAsLong() - began).toSeconds());
             }

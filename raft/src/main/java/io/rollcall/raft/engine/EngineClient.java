@@ -303,7 +303,7 @@ public final class EngineClient {
 
     private static void require(RaftClientReply reply) throws IOException {
         if (!reply.isSuccess()) {
-            throw new IOException("the engine refuses a request of its own member", reply.getException());
+            throw new IOException("the engine rejects a request of its own member", reply.getException());
         }
     }
 }

@@ -159,10 +159,10 @@ public record GroupSurvey(
                     + " raft.cluster as it is there, and start this node without its old data";
         }
         if (!refusing.isEmpty()) {
-            return "no leader is known, and this member is refused by " + String.join(", ", refusing);
+            return "no leader is known, and this member is rejected by " + String.join(", ", refusing);
         }
         String needed = "no leader is known: " + majority + " of " + all + " members have to run";
-        String unanswered = sentence(silent.keySet(), "does not answer", "do not answer");
+        String unanswered = sentence(silent.keySet(), "does not respond", "do not respond");
         int running = all - silent.size();
         if (running < majority) {
             return needed + ", and " + unanswered;

@@ -41,7 +41,7 @@ record NewMemberCheck(Engine engine, Member member) {
                     refusal.member().equals(member.id()) ? ownLog(refusal.reason()) : otherName(refusal.member()));
         } catch (IOException | RuntimeException failed) {
             return Optional.of(
-                    "the new member does not answer at " + member.address() + " (" + GroupSurvey.reason(failed)
+                    "the new member does not respond at " + member.address() + " (" + GroupSurvey.reason(failed)
                             + "); check that it runs, and that this is its address in raft.members");
         }
     }

@@ -77,7 +77,7 @@ final class SilentLeader {
                 .thenAccept(agrees -> loop.execute(() -> {
                     boolean isFresh = loop.nanos() - askedAt < patience.toNanos();
                     if (agrees && isFresh && silence(silent).compareTo(patience) >= 0) {
-                        silent.challenge("does not answer");
+                        silent.challenge("does not respond");
                     }
                 }));
     }

@@ -86,17 +86,17 @@ final class AppendRequests {
                 if (sent.first != NONE) {
                     rounds.lost(sent.round, sent.first);
                 }
-                log.debug("no answer from {}", follower.getId(), failure);
+                log.debug("no response from {}", follower.getId(), failure);
                 return;
             }
             receive(sent, AppendEntriesReplyProto.parseFrom(answer));
         } catch (InvalidProtocolBufferException malformed) {
-            log.warn("an answer of the member {} cannot be read: {}", follower.getId(), malformed.getMessage());
+            log.warn("a response of the member {} cannot be read: {}", follower.getId(), malformed.getMessage());
         } catch (RuntimeException failed) {
             // Answers still arrive after the end of the term, and then have no use.
             log.atLevel(appender.isRunning() ? Level.WARN : Level.DEBUG)
                     .setCause(failed)
-                    .log("the leader failed to process an answer of the member {}", follower.getId());
+                    .log("the leader failed to process a response of the member {}", follower.getId());
         }
     }
 

@@ -46,7 +46,7 @@ public final class MemberAnswers {
         try {
             return answer.get(within.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException late) {
-            throw new TimeoutIOException("no answer in time", late);
+            throw new TimeoutIOException("no response in time", late);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", interrupted);

@@ -266,7 +266,7 @@ public final class MemberRpc implements RaftServerRpc, RaftServerAsynchronousPro
             throws IOException {
         T reply = ask(request.getServerId(), call, encoded, answer, within);
         if (!reply.isSuccess() && reply.getException() == null) {
-            throw new IOException("the member " + request.getServerId() + " refuses without a reason");
+            throw new IOException("the member " + request.getServerId() + " rejects the request without a reason");
         }
         return reply;
     }

@@ -64,7 +64,7 @@ final class SnapshotTransfer implements Closeable {
                 appender.onFollowerTerm(reply.getTerm());
             }
             if (!reply.getServerReply().getSuccess()) {
-                throw new IOException("it answered " + reply.getResult());
+                throw new IOException("it responded with " + reply.getResult());
             }
             appender.getFollower().updateLastRpcResponseTime();
             if (reply.getResult() == InstallSnapshotResult.ALREADY_INSTALLED) {

@@ -151,7 +151,7 @@ final class BatchSubmitter {
             }
             attempts++;
             fate = Fate.UNKNOWN;
-            why = "the leader, " + leader + ", has not answered";
+            why = "the leader, " + leader + ", has not responded";
             pendingAt = leader;
             CompletableFuture<?> _ = running.client()
                     .write(leader, call, batch)
@@ -276,6 +276,6 @@ final class BatchSubmitter {
         while (cause instanceof CompletionException && cause.getCause() != null) {
             cause = cause.getCause();
         }
-        return cause == null ? new IllegalStateException("an answer without a reason") : cause;
+        return cause == null ? new IllegalStateException("a response without a reason") : cause;
     }
 }

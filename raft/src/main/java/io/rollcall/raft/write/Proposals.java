@@ -227,7 +227,7 @@ public final class Proposals {
                         taken.get(i),
                         i < results.size()
                                 ? results.get(i)
-                                : new NoQuorum("the leader answered for fewer commands", Fate.UNKNOWN));
+                                : new NoQuorum("the leader responded for fewer commands", Fate.UNKNOWN));
             }
         }
     }

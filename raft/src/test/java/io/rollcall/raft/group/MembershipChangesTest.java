@@ -40,7 +40,7 @@ class MembershipChangesTest {
 
             // On a busy machine, the leader may change first.
             Eventually.asserted(() -> assertThat(why(stores.leader().add(absent).join()))
-                    .startsWith("the new member does not answer at " + absent.address() + " (cannot connect"));
+                    .startsWith("the new member does not respond at " + absent.address() + " (cannot connect"));
 
             assertThat(stores.leader().status().members()).hasSize(3);
         }
@@ -137,7 +137,7 @@ class MembershipChangesTest {
 
     @Test
     void other_failures_keep_their_message() {
-        assertThat(why(MembershipChanges.refused(new IOException("no answer in time"))))
-                .isEqualTo("no answer in time");
+        assertThat(why(MembershipChanges.refused(new IOException("no response in time"))))
+                .isEqualTo("no response in time");
     }
 }

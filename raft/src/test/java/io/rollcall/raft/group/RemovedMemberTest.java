@@ -147,12 +147,12 @@ class RemovedMemberTest {
         RaftStore left = stores.get("n1");
 
         await(() ->
-                left.status().why().equals("no leader is known: 2 of 3 members have to run, and n0, n2 do not answer"));
+                left.status().why().equals("no leader is known: 2 of 3 members have to run, and n0, n2 do not respond"));
         assertThat(left.status().state()).isEqualTo(State.RUNNING);
         assertThat(propose(left, register("lost")))
                 .isInstanceOfSatisfying(
                         ProposeResult.NoQuorum.class,
-                        none -> assertThat(none.why()).contains("n0, n2 do not answer"));
+                        none -> assertThat(none.why()).contains("n0, n2 do not respond"));
 
         stores.start("n0");
         eventually(left, register("after"));
@@ -168,12 +168,12 @@ class RemovedMemberTest {
         stores.start("n2");
         eventually(left, register("before"));
         stores.stop("n2");
-        await(() -> left.status().why().endsWith("n0, n2 do not answer"));
+        await(() -> left.status().why().endsWith("n0, n2 do not respond"));
 
         RaftStore empty = stores.start("n0");
 
         String why = "no leader is known: 2 of 3 members have to run with their data, but n0 has none and n2 does not"
-                + " answer";
+                + " response";
         Eventually.asserted(() -> assertThat(stores.all())
                 .extracting(store -> store.status().why())
                 .containsExactly(why, why));

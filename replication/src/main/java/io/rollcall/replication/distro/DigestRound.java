@@ -24,7 +24,7 @@ public record DigestRound(Reconciler mine, boolean drillsDown) {
 
         /** The round has ended; {@code detail} describes the result for people. */
         record Ended(ReplicationCounter result, String detail) implements Step {
-            static final Ended UNANSWERED = new Ended(ReplicationCounter.DIGEST_FAILED, "not answered");
+            static final Ended UNANSWERED = new Ended(ReplicationCounter.DIGEST_FAILED, "no response");
 
             public boolean equal() {
                 return result == ReplicationCounter.DIGEST_EQUAL;

@@ -157,10 +157,10 @@ final class EurekaSender {
             repeat(batch, server.retryDelay(random));
         } else if (reply instanceof EurekaReply.Refused refused) {
             server.refusals.merge(refused.status(), 1L, Long::sum);
-            drop(batch, "it refused a batch with " + refused.status() + ": " + refused.why());
+            drop(batch, "it rejected a batch with " + refused.status() + ": " + refused.why());
         } else if (reply instanceof EurekaReply.Garbled garbled) {
             server.count("unreadableReplies");
-            drop(batch, "its answer to a batch cannot be read: " + garbled.why());
+            drop(batch, "its response to a batch cannot be read: " + garbled.why());
         }
         pump();
     }
@@ -179,7 +179,7 @@ final class EurekaSender {
         List<EurekaItem> items = batch.items();
         if (results.size() != items.size()) {
             server.count("wrongLengthReplies");
-            drop(batch, "it answered " + items.size() + " items with " + results.size() + " results");
+            drop(batch, "it responded to " + items.size() + " items with " + results.size() + " results");
             return;
         }
         if (server.accepted(loop.nanos()).compareTo(COMPARE_AGAIN_AFTER) > 0) {
@@ -210,7 +210,7 @@ final class EurekaSender {
         } else if (loop.nanos() >= nextItemLog) {
             nextItemLog = loop.nanos() + MIN_LOG_INTERVAL.toNanos();
             log.info(
-                    "Eureka server {} answered {} to {} of {}; further failures within a minute are only counted",
+                    "Eureka server {} responded with {} to {} of {}; further failures within a minute are only counted",
                     server.address,
                     status,
                     item.action().toLowerCase(Locale.ROOT),

@@ -73,8 +73,8 @@ public final class HoldLog {
             lastEnd = now;
             log.info(
                     "self-preservation has ended after {} s. Held instances that were replaced: {}, that reached"
-                            + " self-preservation.longest-hold: {}, that were evicted: {}. Any others renewed or were"
-                            + " cancelled",
+                            + " self-preservation.longest-hold: {}, that were evicted: {}. Any others sent heartbeats or were"
+                            + " deregistered",
                     TimeUnit.NANOSECONDS.toSeconds(now - since),
                     replaced,
                     timedOut,

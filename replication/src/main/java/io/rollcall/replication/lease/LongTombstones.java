@@ -72,7 +72,7 @@ public final class LongTombstones {
                 lastWarning = now;
                 log.warn(
                         "the tombstones of {} instances with long leases fill their {} KiB of the heap budget, so some"
-                                + " are deleted early. A node that is cut off for long could then list a cancelled"
+                                + " are deleted early. A node that is cut off for long could then list a deregistered"
                                 + " instance again. Raise the heap, or lower lease.longest",
                         byKey.size(),
                         mostBytes >> 10);

@@ -259,7 +259,7 @@ public final class PeerLinks {
                     ? new Decoded(null, "it declined: " + declined.why(), PeerReply.Cause.SAME_NAME)
                     : new Decoded(answer, "");
         } catch (MalformedMessageException malformed) {
-            return new Decoded(null, "its answer is no message: " + malformed.getMessage());
+            return new Decoded(null, "its response is no message: " + malformed.getMessage());
         }
     }
 
@@ -283,7 +283,7 @@ public final class PeerLinks {
         NodeId sender = answer.sender();
         replica.holds().met(answer.release());
         if (link.answered(sender, answer.release(), loop.nanos())) {
-            log.info("{} at {} answers again", sender, link.address);
+            log.info("{} at {} responds again", sender, link.address);
         }
         if (sender.equals(replica.self())) {
             link.exclude(ClusterView.Link.SELF, "the address leads to this node itself", loop.nanos());
@@ -296,7 +296,7 @@ public final class PeerLinks {
                     ClusterView.Link.ONE_WAY,
                     sender.name().equals(replica.self().name())
                             ? "another process with this node's name, " + sender.name() + ", runs there"
-                            : sender.name() + " answers but sends no requests to this node: is this node's address in"
+                            : sender.name() + " responds but sends no requests to this node: is this node's address in"
                                     + " its `peers`, and can it be reached from there?");
         }
         if (answer.newestOfReceiver() > replica.self().incarnation()) {
@@ -325,7 +325,7 @@ public final class PeerLinks {
         if (link.runsOlderRelease()) {
             log.warn("this node does not replicate with {}: {}", link.address, failure.why());
         } else if (isNews) {
-            log.info("{} does not answer: {}", link.address, failure.why());
+            log.info("{} does not respond: {}", link.address, failure.why());
         }
     }
 }

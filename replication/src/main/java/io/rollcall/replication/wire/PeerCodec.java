@@ -84,7 +84,7 @@ public final class PeerCodec {
             NodeId sender = in.node("sender");
             long newestOfReceiver = in.number("newest incarnation");
             if (number != DECLINED && number != ANSWER + kind.number) {
-                throw in.refusal("message " + number + " is no answer to " + kind);
+                throw in.refusal("message " + number + " is no response to " + kind);
             }
             return new FromPeer<>(
                     sender,

@@ -163,9 +163,9 @@ public record ClusterReport(
         return switch (peer.link()) {
             case UP, SELF, DUPLICATE -> null;
             case DOWN ->
-                (peer.cause() == PeerReply.Cause.OLDER_RELEASE ? "this node refuses it" : "it does not answer")
+                (peer.cause() == PeerReply.Cause.OLDER_RELEASE ? "this node rejects it" : "it does not respond")
                         + detail;
-            case ONE_WAY -> "it answers, but sends no requests to this node" + detail;
+            case ONE_WAY -> "it responds, but sends no requests to this node" + detail;
             case NEW -> NOT_TRIED;
         };
     }

@@ -144,8 +144,8 @@ final class Readiness {
                 .ifPresent(since -> found.add(new NotReadyReason(
                         Cause.FIRST_SYNC,
                         since.truncatedTo(ChronoUnit.SECONDS),
-                        "this node has no list and reaches no peer, so it refuses reads while its clients register",
-                        "the peers and the setting 'peers'; this node answers reads after proxies.restart-grace",
+                        "this node has no list and reaches no peer, so it rejects reads while its clients register",
+                        "the peers and the setting 'peers'; this node serves reads after proxies.restart-grace",
                         Map.of())));
         return found;
     }

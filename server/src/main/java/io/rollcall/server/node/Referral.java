@@ -127,12 +127,12 @@ final class Referral {
         }
         if (isRefusing && !wasRefusing) {
             log.warn(
-                    "this node refuses lists, because it lacks its persistent entries and {}; look at"
+                    "this node rejects lists, because it lacks its persistent entries and {}; look at"
                             + " rollcall raft status for the cause",
                     peer.map(name -> "node " + name + " has them").orElse("a fallback could replace one of them"));
         } else if (wasRefusing && !isRefusing) {
             log.info(
-                    "this node answers lists again, because {}",
+                    "this node serves lists again, because {}",
                     mayLackEntries() ? "no ready peer has the persistent entries" : "it has its persistent entries");
         }
         wasRefusing = isRefusing;

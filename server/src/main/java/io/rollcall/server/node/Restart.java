@@ -182,7 +182,7 @@ final class Restart {
         if (loop.nanos() - begun.endNanos < 0) {
             return false;
         }
-        log.warn("no peer has answered, so this node lists only the instances that have registered here");
+        log.warn("no peer has responded, so this node lists only the instances that have registered here");
         if (!settled) {
             // The disk may be new in a cluster that had clients. Those of Nacos connect only to a node that answers
             // reads.

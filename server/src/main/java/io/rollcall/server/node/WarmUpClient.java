@@ -83,7 +83,7 @@ final class WarmUpClient implements AutoCloseable {
         socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
         AnswerHead head = AnswerHead.read(in);
         if (head.status() / 100 != 2) {
-            throw new IOException("the node answered " + head.status());
+            throw new IOException("the node responded with " + head.status());
         }
         in.skipNBytes(Long.parseLong(head.headers().getOrDefault("Content-Length", "0")));
     }

@@ -98,8 +98,8 @@ public final class AddressGuard {
 
     private Outcome.Refused refuse(Instance instance, String why, String author) {
         refusals.increment();
-        history.add(instance.key(), EventType.ADDRESS_REFUSED, "was refused, because " + why, author);
-        log.warn("refused the registration of {} from {}: {}", instance.key(), author, why);
+        history.add(instance.key(), EventType.ADDRESS_REFUSED, "was rejected, because " + why, author);
+        log.warn("rejected the registration of {} from {}: {}", instance.key(), author, why);
         String advice = Marks.isOfNacos(instance.metadata())
                 ? "; set spring.cloud.nacos.discovery.ip, or spring.cloud.nacos.discovery.register-enabled=false to only"
                         + " call others"

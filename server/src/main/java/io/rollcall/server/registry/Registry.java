@@ -150,7 +150,7 @@ public final class Registry {
             history.add(
                     key,
                     EventType.CONFLICT,
-                    "is persistent, so an ephemeral registration was refused",
+                    "is persistent, so an ephemeral registration was rejected",
                     caller.author());
             return new Outcome.Refused(Outcome.Reason.WRONG_MODE, IS_PERSISTENT);
         }

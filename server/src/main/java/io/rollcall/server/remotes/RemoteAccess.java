@@ -180,7 +180,7 @@ record RemoteAccess(
             return server + " sends no list of a registry: " + unreadable.reason();
         }
         int status = reply instanceof RegistryReply.Refused refused ? refused.status() : 404;
-        return server + " answers " + status + ": " + meaning(server, status);
+        return server + " responds with " + status + ": " + meaning(server, status);
     }
 
     private String meaning(ServerAddress server, int status) {

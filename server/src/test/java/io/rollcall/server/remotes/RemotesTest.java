@@ -302,7 +302,7 @@ class RemotesTest {
         try (LocalNode node = new LocalNode("remotes=west=" + url() + " credentials-file=" + file)) {
             awaitState(node, "MISSING");
             assertThat(remote(node).path("failure").asText())
-                    .isEqualTo(url() + "/eureka/ answers 401: it does not accept the credentials in " + file);
+                    .isEqualTo(url() + "/eureka/ responds with 401: it does not accept the credentials in " + file);
             assertThat(server.getAllServeEvents().get(0).getRequest().getHeader("Authorization"))
                     .isEqualTo("Basic ZWFzdDpwQHNzIHdvcmQvKw==");
         }

@@ -47,7 +47,7 @@ class WrongAddressIT {
                     "spring.cloud.rollcall.instance.ip-address=192.0.2.7")) {
                 Eventually.asserted(() -> assertThat(log).contains(REFUSED));
                 assertThat(story.get()).contains("is not registered", REFUSED);
-                node.awaitLine(Pattern.compile("refused the registration of ORDERS/orders-1"), Eventually.PATIENCE);
+                node.awaitLine(Pattern.compile("rejected the registration of ORDERS/orders-1"), Eventually.PATIENCE);
 
                 TestPropertyValues.of("spring.cloud.rollcall.instance.ip-address=172.17.0.2")
                         .applyTo(orders);

@@ -58,7 +58,7 @@ final class Greeting {
             throw new EOFException(CLOSED);
         }
         if (!isGreeting(answer)) {
-            throw new IOException("another program answers there: is that the member's Raft port?");
+            throw new IOException("another program responds there: is that the member's Raft port?");
         }
 
         out.write(parts(new byte[0], bytes(wanted), payload));

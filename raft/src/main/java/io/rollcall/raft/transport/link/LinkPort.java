@@ -151,7 +151,7 @@ public final class LinkPort implements Closeable {
         String message = String.valueOf(why.getMessage()).replaceFirst("^\\([a-z_]+\\) ", "");
         String reason = TlsFailure.explain(why);
         if (message.startsWith("Received fatal alert")) {
-            reason = "it refuses the certificate of this member (" + message + ")";
+            reason = "it rejects the certificate of this member (" + message + ")";
         } else if (message.startsWith("Empty client certificate chain")) {
             reason = "it has no certificate of a CA that is trusted here";
         }

@@ -85,7 +85,7 @@ class TlsWireTest {
                     members.link(wire(ours, strange), port),
                     SSLException.class,
                     logged,
-                    "it refuses the certificate of this member");
+                    "it rejects the certificate of this member");
         }
     }
 

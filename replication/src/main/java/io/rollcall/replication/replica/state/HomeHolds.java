@@ -244,10 +244,10 @@ public final class HomeHolds {
             return "an operator released them";
         }
         if (state.vouches().aliveUntil(home) > state.now()) {
-            return "the node answers again";
+            return "the node responds again";
         }
         return mayHold(home)
-                ? "all have renewed at another node or were cancelled"
+                ? "all have sent heartbeats to another node or were deregistered"
                 : "the time of self-preservation.silent-home is over, and they are hidden";
     }
 

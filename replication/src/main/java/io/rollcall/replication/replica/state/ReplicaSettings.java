@@ -61,7 +61,7 @@ public record ReplicaSettings(
 
         @Setting(
                 value = "4s",
-                meaning = "How long a home may be silent before a renewal moves its instance; covers several beats.")
+                meaning = "How long a home may be silent before a heartbeat moves its instance; covers several beats.")
         Duration homeDeadAfter) {
 
     public static final ReplicaSettings DEFAULT = Settings.defaults(ReplicaSettings.class);

@@ -120,7 +120,7 @@ public final class ClusterCommand extends NodeCommand {
 
     private static String state(ClusterDocument.Node node, List<ClusterDocument.Peer> peers) {
         if (node.self()) {
-            return "the node that answers";
+            return "the node that responds";
         }
         if (node.hidden() > 0) {
             return "silent, " + node.hidden() + " instances hidden";
@@ -134,7 +134,7 @@ public final class ClusterCommand extends NodeCommand {
         }
         for (ClusterDocument.Peer peer : peers) {
             if (node.name().equals(peer.node()) && peer.link().equals("DOWN")) {
-                return "does not answer";
+                return "does not respond";
             }
         }
         if (peers.stream().noneMatch(peer -> node.name().equals(peer.node()))) {

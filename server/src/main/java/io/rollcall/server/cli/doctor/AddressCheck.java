@@ -67,7 +67,7 @@ record AddressCheck(Config config) implements Check {
             if (member.port() == port && (isSelf || isNode)) {
                 found.add(Finding.problem(
                         "raft.members gives " + member.id() + " the port " + port
-                                + ", on which nodes answer HTTP. Raft needs a port of its own.",
+                                + ", on which nodes serve HTTP. Raft needs a port of its own.",
                         new ConfigLine(config)
                                 .withRaftPorts(each -> each.port() == port ? port + TO_RAFT : each.port())));
                 return;
@@ -99,7 +99,7 @@ record AddressCheck(Config config) implements Check {
                 .toList();
         if (refusesPlain && !plain.isEmpty()) {
             found.add(Finding.problem(
-                    "peers calls nodes with http, and a node that has tls.key-file answers https only: "
+                    "peers calls nodes with http, and a node that has tls.key-file serves https only: "
                             + entries(plain) + ".",
                     withPeers(entry -> entry.replaceFirst("^http:", "https:"))));
         }

@@ -53,7 +53,7 @@ record CertificateCheck(Config config, InstantSource wall, List<String> ownHosts
             found.add(Finding.problem(
                     chain.name() + ": the certificate is signed by "
                             + last.getIssuerX500Principal().getName() + ", which is not in " + trusted.name()
-                            + ". Other nodes with that file refuse this node.",
+                            + ". Other nodes with that file reject this node.",
                     new ConfigLine(config).now(trusted)));
         }
     }

@@ -27,7 +27,7 @@ record EurekaServerCheck(Config config, List<PeerAddress> servers, RegistryHttp 
         RegistryAddress address = RegistryAddress.parse(Keys.EUREKA_PEERS.name(), url);
         try {
             if (!isNode(http.probe(address, "api/v1/version"))) {
-                return Finding.ok(url + " answers, and is no Rollcall node.");
+                return Finding.ok(url + " responds, and is no Rollcall node.");
             }
         } catch (CommandFailedException failed) {
             return Finding.problem("eureka-peers: " + failed.getMessage(), correction(url));

@@ -39,7 +39,7 @@ record OwnNodeCheck(Config config, Supplier<NodeAccess> access) implements Check
         } catch (CommandFailedException | InvalidConfigException failed) {
             return List.of(Finding.note(
                     "The process at " + url + " did not say whether it has started with the present file.",
-                    "If it is this node, add --at with its URL, and a login."));
+                    "If it is this node, add --at with its URL, and credentials."));
         }
         return cluster.notInEffect().stream()
                 .filter(each -> !each.has(IneffectiveSetting.Cause.IGNORED))

@@ -79,7 +79,7 @@ final class NacosCopies implements AutoCloseable {
         } catch (ServerReader.RefusedException refused) {
             retire(NacosTarget.explain("Nacos", refused));
         } catch (MalformedDocumentException broken) {
-            retire("an answer of Nacos cannot be read: " + broken.getMessage());
+            retire("a response of Nacos cannot be read: " + broken.getMessage());
         }
         return false;
     }

@@ -145,7 +145,7 @@ record NacosTarget(
             } catch (ServerReader.RefusedException refused) {
                 failures.add(explain(server, refused));
             } catch (MalformedDocumentException broken) {
-                failures.add("the answer of " + server + " is not that of a Nacos server: " + broken.getMessage());
+                failures.add("the response of " + server + " is not that of a Nacos server: " + broken.getMessage());
             }
         }
         Collections.sort(failures);
@@ -153,6 +153,6 @@ record NacosTarget(
     }
 
     static String explain(Object server, ServerReader.RefusedException refused) {
-        return Words.printable(server + " answers " + refused.status() + ". It " + refused.getMessage());
+        return Words.printable(server + " responds with " + refused.status() + ". It " + refused.getMessage());
     }
 }

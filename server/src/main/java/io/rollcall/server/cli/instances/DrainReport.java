@@ -46,7 +46,7 @@ record DrainReport(DrainDocument document) {
             String state = node.state();
             if (state.equals("BEHIND") || (state.equals("UNANSWERED") && !node.dead())) {
                 missing.add("node " + Words.printable(node.name())
-                        + (state.equals("BEHIND") ? " lacks the change" : " does not answer"));
+                        + (state.equals("BEHIND") ? " lacks the change" : " does not respond"));
             }
         });
         return missing.isEmpty() ? "some clients" : String.join(", ", missing);

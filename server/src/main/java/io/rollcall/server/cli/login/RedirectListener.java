@@ -101,7 +101,7 @@ final class RedirectListener implements AutoCloseable {
                     .filter(Objects::nonNull)
                     .collect(Collectors.joining(": "));
             throw CommandFailedException.refused(
-                    "the provider refuses the sign-in: " + Excerpt.of(Words.printable(cause), LONGEST_CAUSE));
+                    "the provider rejects the sign-in: " + Excerpt.of(Words.printable(cause), LONGEST_CAUSE));
         }
         return code;
     }

@@ -124,7 +124,7 @@ public record ListingReader(RegistryHttp http) {
             throws IOException {
         String type = answer.header("Content-Type").toLowerCase(Locale.ROOT);
         if (!type.contains("json")) {
-            throw new IOException("what answers at " + base + "apps is no registry: it sends "
+            throw new IOException("what responds at " + base + "apps is no registry: it sends "
                     + (type.isEmpty() ? "no type of content" : type)
                     + " where a Eureka server sends JSON; give the URL that Eureka clients are given");
         }
@@ -132,7 +132,7 @@ public record ListingReader(RegistryHttp http) {
             return EurekaJson.readApplications(json, unusable::add);
         } catch (IOException | MalformedDocumentException | InvalidInstanceException broken) {
             throw new IOException(
-                    "the answer of " + base + "apps is not the list of a registry, or was cut off on its way: "
+                    "the response of " + base + "apps is not the list of a registry, or was cut off on its way: "
                             + broken.getMessage() + "; try again, and look at what stands between",
                     broken);
         }

@@ -54,10 +54,10 @@ final class NacosListings implements Supplier<Listing> {
         try {
             return reader.read();
         } catch (ServerReader.RefusedException refused) {
-            throw new CommandFailedException(address + " answers " + refused.status() + ". It " + refused.getMessage());
+            throw new CommandFailedException(address + " responds with " + refused.status() + ". It " + refused.getMessage());
         } catch (MalformedDocumentException broken) {
             throw new CommandFailedException(
-                    "the answer of " + address + " is not that of a Nacos server: " + broken.getMessage());
+                    "the response of " + address + " is not that of a Nacos server: " + broken.getMessage());
         }
     }
 }

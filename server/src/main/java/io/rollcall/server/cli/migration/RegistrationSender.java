@@ -109,12 +109,12 @@ final class RegistrationSender {
         switch (answer.status()) {
             case 204 -> accepted++;
             case 400, 409, 413, 422 ->
-                refused.put(instance.key(), "refused with " + answer.status() + answer.bodyExcerpt());
+                refused.put(instance.key(), "rejected with " + answer.status() + answer.bodyExcerpt());
             default -> {
                 if (answer.problem() != ProblemCode.ADDRESS_NOT_ALLOWED) {
                     return false;
                 }
-                refused.put(instance.key(), "addresses.allow refuses its address; import it with the role operate");
+                refused.put(instance.key(), "addresses.allow rejects its address; import it with the role operate");
             }
         }
         return true;

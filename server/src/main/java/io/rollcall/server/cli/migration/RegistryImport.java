@@ -135,7 +135,7 @@ final class RegistryImport {
             if (!there.contains(instance.key())) {
                 refused.putIfAbsent(
                         instance.key(),
-                        "it was taken, and is not there now: cancelled meanwhile, or its lease of "
+                        "it was taken, and is not there now: deregistered meanwhile, or its lease of "
                                 + instance.instance().lease().durationSeconds() + " s is over");
             }
         }

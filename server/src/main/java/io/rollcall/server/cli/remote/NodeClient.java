@@ -292,9 +292,9 @@ public record NodeClient(
                     ? ", or name a --credentials-file, or run rollcall login"
                     : "";
             throw CommandFailedException.refused(
-                    address + " refuses: " + answer.detail() + credentials, answer.problem);
+                    address + " rejects the request: " + answer.detail() + credentials, answer.problem);
         }
-        throw new CommandFailedException(address + " cannot answer now: " + answer.detail())
+        throw new CommandFailedException(address + " is unavailable: " + answer.detail())
                 .withProblem(answer.problem == ProblemCode.OVERLOADED ? answer.problem : ProblemCode.OTHER);
     }
 
@@ -315,7 +315,7 @@ public record NodeClient(
     }
 
     private static CommandFailedException notRollcall(Object address, String what) {
-        return new CommandFailedException(address + " answers " + what + ": is it a Rollcall node, and its URL right?");
+        return new CommandFailedException(address + " responds with " + what + ": is it a Rollcall node, and its URL right?");
     }
 
     /** Asks for a document that a command can do without. Empty after 404 or without an answer, but a refusal throws. */

@@ -142,7 +142,7 @@ public final class RegistryHttp {
                 }
                 return failure;
             };
-            String late = node + " has not answered a health probe within " + grace.toSeconds() + " s";
+            String late = node + " has not responded to a health probe within " + grace.toSeconds() + " s";
             failures.add(CompletableFuture.supplyAsync(probe, REQUESTS)
                     .applyToEither(graceOver.thenApply(over -> Optional.of(late)), first -> first));
         }
@@ -184,7 +184,7 @@ public final class RegistryHttp {
         } catch (TimeoutException late) {
             exchange.cancel(true);
             throw new CommandFailedException(
-                    address + " has not answered to the end within " + limit.toSeconds() + " s");
+                    address + " has not completed its response within " + limit.toSeconds() + " s");
         } catch (ExecutionException failed) {
             throw new CommandFailedException(unreachable(address, HttpFailure.of(failed)));
         } catch (InterruptedException stopped) {
@@ -238,14 +238,14 @@ public final class RegistryHttp {
         }
         String why = switch (status) {
             case 401, 403 -> loginRefusal(address, answer);
-            case 503, 429 -> "cannot answer now (" + status + "): is it starting? Try again in a while";
+            case 503, 429 -> "is unavailable (" + status + "): is it starting? Try again in a while";
             case 406 -> "has no JSON (406), and this program reads nothing else";
             default ->
                 status / 100 == 3
                         ? "redirects (" + status + "), which is not followed: give the URL of the server itself"
                         : status / 100 == 5
                                 ? "failed (" + status + "): its log says why"
-                                : "answers " + status + ": is it the URL that Eureka clients are given?";
+                                : "responds with " + status + ": is it the URL that Eureka clients are given?";
         };
         return new CommandFailedException(address + " " + why + (status == 503 ? answer.bodyExcerpt() : ""));
     }

@@ -35,7 +35,7 @@ final class PeerHistories {
                 found.get().notAsked().stream()
                         .filter(name -> !answered.containsKey(name))
                         .forEach(name -> failures.add(
-                                "node " + Words.printable(name) + " did not answer its peer; name it in --at"));
+                                "node " + Words.printable(name) + " did not respond to its peer; name it in --at"));
                 return found.get().peers().stream()
                         .filter(history -> !answered.containsKey(history.node()))
                         .toList();

@@ -37,7 +37,7 @@ final class ClusterCallers {
     ClusterCallers(String node, NodeCallers own, PeerAnswers<NodeCallers> others) {
         Map<String, NodeCallers> answers = new TreeMap<>(Map.of(node, own));
         answers.putAll(others.byNode());
-        others.missing().forEach(name -> gaps.add("Node " + name + " did not answer, so its clients are missing."));
+        others.missing().forEach(name -> gaps.add("Node " + name + " did not respond, so its clients are missing."));
         answers.forEach(this::add);
     }
 

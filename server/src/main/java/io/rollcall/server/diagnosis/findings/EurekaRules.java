@@ -41,7 +41,7 @@ final class EurekaRules {
                 .map(ClusterDocument.Received::lastRefusal)
                 .map(refusal -> new Finding(
                         eureka.peers().isEmpty() ? Finding.Result.NOTE : Finding.Result.PROBLEM,
-                        ended("Node " + node + " has refused the changes of a Eureka server in the last minute: "
+                        ended("Node " + node + " has rejected the changes of a Eureka server in the last minute: "
                                 + refusal),
                         lookAt("the node's URL and credentials in that server's defaultZone,"
                                 + " and docs/migration.md#who-may-replicate")));

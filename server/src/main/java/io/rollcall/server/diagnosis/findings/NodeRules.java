@@ -70,10 +70,10 @@ public final class NodeRules {
             return explained;
         }
         Optional<String> what = switch (String.valueOf(missing.link())) {
-            case "DOWN" -> Optional.of(peer + " does not answer " + self + failure(cluster, missing.what()));
+            case "DOWN" -> Optional.of(peer + " does not respond to " + self + failure(cluster, missing.what()));
             // The other nodes rightly do not call a node that has given up its name.
             case "ONE_WAY" ->
-                Optional.of(peer + " answers " + self + ", but never calls it").filter(any -> !cluster.fenced());
+                Optional.of(peer + " responds to " + self + ", but never calls it").filter(any -> !cluster.fenced());
             default ->
                 Optional.of("Node " + cluster.node() + " has no link to " + missing.what() + ": " + missing.why());
         };
@@ -83,7 +83,7 @@ public final class NodeRules {
     private static Optional<Finding> olderRelease(String node, ClusterDocument.Peer peer) {
         return "OLDER_RELEASE".equals(peer.cause())
                 ? Optional.of(Finding.problem(
-                        ended("Node " + node + " refuses " + peer.address() + ", because " + peer.detail()),
+                        ended("Node " + node + " rejects " + peer.address() + ", because " + peer.detail()),
                         "See docs/upgrade.md#an-older-cluster."))
                 : Optional.empty();
     }

@@ -106,7 +106,7 @@ public final class RaftRules {
             // Only the other member knows the cause.
             case "ONLY_OUTGOING" ->
                 Optional.of(Finding.note(
-                        "Node " + other + " answers " + self + ", but never calls its Raft port.",
+                        "Node " + other + " responds to " + self + ", but never calls its Raft port.",
                         lookAt("what node " + other + " reports")));
             default -> Optional.empty();
         };

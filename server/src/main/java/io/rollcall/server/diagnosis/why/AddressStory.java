@@ -136,7 +136,7 @@ public final class AddressStory {
             return Optional.of(
                     hidesSources
                             ? "Only the roles operate and admin see where it registered from."
-                            : "No node that answered knows where it registered from.");
+                            : "No node that responded knows where it registered from.");
         }
         Source source = last.get();
         String other = sources.all().stream()

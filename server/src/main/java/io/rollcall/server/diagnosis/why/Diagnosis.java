@@ -273,7 +273,7 @@ public record Diagnosis(String cause, String next) {
                         + " namespaces. Raise -Xmx in ROLLCALL_JAVA_OPTS" + orFind + inNamespace;
             case "NAMESPACES" -> "Use an existing namespace, or remove all instances of an unused one.";
             case "HEAP" -> "Raise -Xmx in ROLLCALL_JAVA_OPTS" + orFind;
-            default -> "See its client's log: the answer 503 names the limit.";
+            default -> "See its client's log: the 503 response names the limit.";
         };
     }
 }

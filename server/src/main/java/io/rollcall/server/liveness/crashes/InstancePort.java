@@ -52,7 +52,7 @@ record InstancePort(InetAddress address, int port) {
                 + switch (result) {
                     case ACCEPTED -> " succeeded";
                     case REFUSED -> " was refused";
-                    case UNANSWERED -> " got no answer";
+                    case UNANSWERED -> " got no response";
                     case LOCAL_FAILURE -> " failed within this node";
                 };
     }

@@ -39,7 +39,7 @@ public record VipRules(boolean isStrict, Credentials credentials, Predicate<Stor
 
         /** Explains the tolerated VIPs. */
         public String advice(Identity caller) {
-            return "access.strict-vips would refuse " + withRemedy(caller, tolerated);
+            return "access.strict-vips would reject " + withRemedy(caller, tolerated);
         }
 
         private static String withRemedy(Identity caller, List<String> vips) {

@@ -81,7 +81,7 @@ public final class Config {
                     .filter(member -> member.host().contains("_"))
                     .forEach(member -> log.warn(
                             "raft.members: the other members cannot connect to {}: the host name has an underscore,"
-                                    + " which Java refuses with TLS. Give the host an alias without one, or write its IP"
+                                    + " which Java rejects with TLS. Give the host an alias without one, or write its IP"
                                     + " address",
                             member.address()));
         }

@@ -41,7 +41,7 @@ final class EurekaProperties {
             new Row("eurekaserverdisabletransparentfallbacktootherregion", "a remote has a namespace of its own"),
             new Row("eurekaserverremoteregionappwhitelist.*", "a remote shows all applications of its namespace"),
             new Row("eurekaserver.*remoteregion.*", "it is not needed: see remotes"),
-            new Row("eurekaserver.*responsecache.*", "it is not needed: an answer always has the node's latest write"),
+            new Row("eurekaserver.*responsecache.*", "it is not needed: a response always has the node's latest write"),
             new Row(
                     "eurekaserverevictioninterval.*",
                     "it is not needed: an instance is removed when its lease expires"),

@@ -120,7 +120,7 @@ public final class Discovery {
             if (!before.failure().equals(Optional.of(why))) {
                 String kept = before.peers().isEmpty()
                         ? "no peer is known from it"
-                        : "its last good answer stands: " + before.peers();
+                        : "its last good response stands: " + before.peers();
                 log.warn("{}: {} gives nothing: {}; {}", key, source.entry(), why, kept);
             }
             return new SourceState(source.entry(), before.peers(), Optional.of(why));

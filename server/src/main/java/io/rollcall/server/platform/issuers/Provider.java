@@ -82,7 +82,7 @@ public final class Provider {
         });
         Loop.Timer limit = loop.after(TIMEOUT, () -> {
             if (result.completeExceptionally(
-                    new ProviderException("no complete answer within " + TIMEOUT.toSeconds() + " s"))) {
+                    new ProviderException("no complete response within " + TIMEOUT.toSeconds() + " s"))) {
                 task.cancel(true);
             }
         });
@@ -118,7 +118,7 @@ public final class Provider {
                 .map(token -> request.with("Authorization", "Bearer " + token))
                 .orElse(request));
         if (answer.status() != 200) {
-            throw new ProviderException(url + " answers " + answer.status() + remedy(answer.status()));
+            throw new ProviderException(url + " responds with " + answer.status() + remedy(answer.status()));
         }
         return new String(answer.body(), StandardCharsets.UTF_8);
     }

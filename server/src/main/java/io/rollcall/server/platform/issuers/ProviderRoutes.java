@@ -89,7 +89,7 @@ final class ProviderRoutes {
     private static Attempt attempt(BlockingHttp route, OutgoingRequest request) {
         try {
             WholeAnswer answer = route.send(request, Provider.MAX_BYTES);
-            return new Attempt(answer, "it answers " + answer.status());
+            return new Attempt(answer, "it responds with " + answer.status());
         } catch (IOException failed) {
             return new Attempt(null, ProviderException.reason(failed));
         }

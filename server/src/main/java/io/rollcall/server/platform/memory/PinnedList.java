@@ -73,7 +73,7 @@ public final class PinnedList<T> extends AbstractList<T> implements RandomAccess
     public T get(int index) {
         List<T> kept = pieces;
         if (kept == null) {
-            throw new NoRoomException("the registry has replaced too much of this answer while it was sent");
+            throw new NoRoomException("the registry has replaced too much of this response while it was sent");
         }
         return kept.get(index);
     }

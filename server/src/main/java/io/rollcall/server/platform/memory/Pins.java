@@ -91,7 +91,7 @@ public final class Pins {
             if (total + added > maxBytes) {
                 list.revoke();
                 log.warn(
-                        "ended the answer of a slow client, which kept {} MiB of replaced instances: {}",
+                        "ended the response of a slow client, which kept {} MiB of replaced instances: {}",
                         added >> 20,
                         budget.refuse(Share.READS));
             } else {

@@ -17,7 +17,7 @@ public enum Share {
     REQUEST_BODIES("request bodies", 3, 16),
 
     /** Answers that their clients have not read yet. */
-    UNREAD_ANSWERS("unread answers", 3, 16),
+    UNREAD_ANSWERS("unread responses", 3, 16),
 
     /** Frames that watchers have not read yet. */
     UNREAD_FRAMES("unread frames", 2, 16),
@@ -35,7 +35,7 @@ public enum Share {
     TOKENS("remembered tokens", 0, 20),
     /** The table of callers. A small base amount of it is kept outside the budget, and is not counted here. */
     CALLERS("remembered callers", 0, 20),
-    CACHED_ANSWERS("cached answers", 6, 100);
+    CACHED_ANSWERS("cached responses", 6, 100);
 
     private final String description;
     final int guaranteedPercent;

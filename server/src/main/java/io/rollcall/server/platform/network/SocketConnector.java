@@ -73,7 +73,7 @@ public final class SocketConnector implements PortConnector, AutoCloseable {
             connecting.add(new Attempt(channel, loop.nanos(), whenDone));
             pollSoon();
         } catch (IOException | UnsupportedAddressTypeException failed) {
-            log.debug("a connect to {} failed at once", target, failed);
+            log.debug("a probe of {} failed at once", target, failed);
             release(channel);
             Result result = failed instanceof ConnectException ? Result.REFUSED : Result.LOCAL_FAILURE;
             loop.execute(() -> whenDone.accept(result));

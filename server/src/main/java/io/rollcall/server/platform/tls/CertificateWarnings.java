@@ -119,7 +119,7 @@ public final class CertificateWarnings {
         if (refusal.isPresent()) {
             // A renewal has failed, so the end matters however far away it is.
             found.add(key.name() + ": the certificate in use" + when(needed.get(0), now)
-                    + ". The node refuses to replace it, because " + refusal.get());
+                    + ". The node rejects its replacement, because " + refusal.get());
             return;
         }
         needed.stream()
@@ -163,7 +163,7 @@ public final class CertificateWarnings {
         if (!missing.isEmpty()) {
             found.add(Keys.TLS_CERTIFICATES_FILE.name() + ": the certificate in " + file + " " + names
                     + ". It lacks " + String.join(", ", missing)
-                    + ", by which peers calls this node, so other nodes refuse it with https");
+                    + ", by which peers calls this node, so other nodes reject it with https");
         }
     }
 

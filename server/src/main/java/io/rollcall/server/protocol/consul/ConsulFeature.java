@@ -35,7 +35,7 @@ public record ConsulFeature() implements Feature {
                 + " namespace that they read can set any of their routes."));
         if (config.get(Keys.LIMIT_WATCHERS) == 0) {
             found.add(Finding.problem(
-                    "limits.watchers is 0, so the Consul catalog answers each blocking query with 503.",
+                    "limits.watchers is 0, so the Consul catalog responds to each blocking query with 503.",
                     "limits.watchers: " + Keys.LIMIT_WATCHERS.fallback()));
         }
         return found;

@@ -39,7 +39,7 @@ record DnsCheck(Config config) {
         Networks allowed = config.get(DnsFeature.ALLOW);
         if (address.isLoopbackAddress()) {
             return allowed.isLoopbackOnly()
-                    ? Finding.ok("DNS answers only this machine.")
+                    ? Finding.ok("DNS serves only this machine.")
                     : Finding.problem(
                             "dns.allow names other machines, but DNS listens only on loopback.",
                             "dns.bind: an address of this machine in those networks");
@@ -51,7 +51,7 @@ record DnsCheck(Config config) {
                             : "dns.bind can be reached by other machines, but dns.allow admits none of them.",
                     "dns.allow: the networks of your proxies, such as loopback,10.0.0.0/8");
         }
-        return Finding.ok("DNS answers only " + config.shown(DnsFeature.ALLOW) + ".");
+        return Finding.ok("DNS serves only " + config.shown(DnsFeature.ALLOW) + ".");
     }
 
     /** The size that the system grants; the wanted size if no socket can be opened, which the port's check reports. */

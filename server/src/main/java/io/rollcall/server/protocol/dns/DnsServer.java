@@ -119,7 +119,7 @@ public final class DnsServer implements Feature.Part {
         Executor threads = node.environment().threads("dns", 2);
         listening = new Listening(tcp, CompletableFuture.allOf(run(tcp, threads), run(udp, threads)));
         log.info(
-                "DNS answers at {} port {} for *.service.{}, without authentication, to clients from: {}",
+                "DNS responds at {} port {} for *.service.{}, without authentication, to clients from: {}",
                 DnsFeature.address(config).getHostAddress(),
                 bound.number(),
                 config.get(DnsFeature.DOMAIN),

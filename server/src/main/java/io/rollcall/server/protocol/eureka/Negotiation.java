@@ -46,7 +46,7 @@ final class Negotiation {
         int xml = accepted.of("application", "xml");
         if (json == 0 && xml == 0) {
             throw new ProblemException(
-                    ProblemCode.NOT_ACCEPTABLE, "this is answered as application/json or application/xml");
+                    ProblemCode.NOT_ACCEPTABLE, "this is served as application/json or application/xml");
         }
         return json > xml || (json == xml && jsonFirst) ? Rendering.Format.JSON : Rendering.Format.XML;
     }

@@ -120,7 +120,7 @@ public record PeerReplicationResource(Registry registry, RegistryReader reader, 
                             new Change.ClearStatus(item.key(), item.fallbackStatus(), item.requiredDirty()), peer));
             };
         } catch (InvalidInstanceException refused) {
-            log.debug("refused an item of a peer's batch: {}", words(refused));
+            log.debug("rejected an item of a peer's batch: {}", words(refused));
             return Result.FAILED;
         } catch (RuntimeException fault) {
             // Continue with the other items: the sender never repeats a batch that is answered with 500.
@@ -145,7 +145,7 @@ public record PeerReplicationResource(Registry registry, RegistryReader reader, 
             }
         } catch (InvalidInstanceException refused) {
             // Netflix Eureka answers 200 here, and a peer only logs any other status.
-            log.warn("refused an instance in a peer's batch: {}", words(refused));
+            log.warn("rejected an instance in a peer's batch: {}", words(refused));
             return Result.OK;
         }
         Result result = result(registry.apply(new Change.Register(incoming, null), peer));

@@ -161,12 +161,12 @@ public final class HttpPeerTransport implements PeerTransport {
             return PeerErrors.reply(answer, signed ? PeerErrors.excerpt(body.bytes()) : "");
         }
         if (!signed) {
-            return new PeerReply.Failed("the answer is not signed by the peer: does something between change it?");
+            return new PeerReply.Failed("the response is not signed by the peer: does something between change it?");
         }
         try {
             return new PeerReply.Answered(body.unpacked(maxAnswerBytes));
         } catch (IOException broken) {
-            return new PeerReply.Failed("its answer cannot be read: " + broken.getMessage());
+            return new PeerReply.Failed("its response cannot be read: " + broken.getMessage());
         }
     }
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class PeerErrors {
     static final PeerReply.Failed NOT_A_PEER = failed(
             Cause.WRONG_SECRET,
-            "something answers there that does not know the cluster's secret: is the address"
+            "something responds there that does not know the cluster's secret: is the address"
                     + " that of a node, and is --cluster-secret-file the same on both?");
 
     /** Upper limit for the delay that a peer can request. */
@@ -32,7 +32,7 @@ final class PeerErrors {
         int status = answer.status();
         if (status == 503 || status == 429) {
             Duration retryAfter = retryAfter(answer.header("Retry-After"));
-            return new PeerReply.Busy(retryAfter, "it is there and cannot answer now (" + status + ")");
+            return new PeerReply.Busy(retryAfter, "it runs, but is unavailable (" + status + ")");
         }
         PeerReply.Failed failed = switch (status) {
             case 401 -> unauthorized(answer);
@@ -87,7 +87,7 @@ final class PeerErrors {
             case 400 -> "it cannot read the request (400): do both run the same version?";
             case 413 -> "the request is too large for it (413): is its limits.batch-kib lowered?";
             case 408 -> "the request took too long to arrive (408)";
-            default -> status >= 500 ? "it failed (" + status + "): its log says why" : "it answered " + status;
+            default -> status >= 500 ? "it failed (" + status + "): its log says why" : "it responded with " + status;
         };
     }
 
@@ -97,7 +97,7 @@ final class PeerErrors {
      */
     private static PeerReply.Failed forbidden(PeerHttpClient.Answer answer) {
         return ReceivedProblem.codeOf(answer.body().bytes()) == ProblemCode.TLS_REQUIRED
-                ? failed(Cause.NEEDS_TLS, "it answers https only (403): is the address to begin with https?")
+                ? failed(Cause.NEEDS_TLS, "it serves https only (403): is the address to begin with https?")
                 : failed(
                         Cause.NO_CLUSTER,
                         "the node there takes part in no cluster (403): does it have --peers and --cluster-secret-file?");

@@ -95,18 +95,18 @@ final class Dial implements Runnable {
         if (target.kind() == CheckSpec.Kind.TCP) {
             return CheckResult.good("accepts connections");
         }
-        timeoutMessage = "it sent no complete answer within ";
+        timeoutMessage = "it sent no complete response within ";
         Socket stream = target.kind() == CheckSpec.Kind.HTTPS ? encrypted() : socket;
         stream.getOutputStream().write(ResponseHead.request(target.request(), host()));
         int status = ResponseHead.readStatus(new BufferedInputStream(stream.getInputStream(), BUFFER_BYTES));
         if (status == 0) {
             return CheckResult.bad(
-                    "its answer is not HTTP/1.1, or its head has more than " + ResponseHead.MAX_BYTES + " bytes");
+                    "its response is not HTTP/1.1, or its head has more than " + ResponseHead.MAX_BYTES + " bytes");
         }
         ExpectedCodes expected = target.request().codes();
         return expected.contains(status)
-                ? CheckResult.good("answers " + status)
-                : CheckResult.bad("it answers " + status + ", expected " + expected);
+                ? CheckResult.good("responds with " + status)
+                : CheckResult.bad("it responds with " + status + ", expected " + expected);
     }
 
     private static String messageOf(Throwable failure) {

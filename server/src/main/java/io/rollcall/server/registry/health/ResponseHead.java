@@ -28,7 +28,7 @@ final class ResponseHead {
         for (int count = 0; count < MAX_BYTES; count++) {
             int next = in.read();
             if (next < 0) {
-                throw new EOFException("it closes the connection before its answer is complete");
+                throw new EOFException("it closes the connection before its response is complete");
             }
             if (next != '\n') {
                 line.append((char) next);

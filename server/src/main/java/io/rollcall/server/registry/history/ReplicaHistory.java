@@ -223,7 +223,7 @@ public final class ReplicaHistory implements InstanceEventListener {
         return switch (why) {
             case TAKEOVER_DEAD -> old + " is silent";
             case TAKEOVER_FORMER_LIFE -> old + " has restarted";
-            case TAKEOVER_UNANSWERED -> old + " did not answer its heartbeat";
+            case TAKEOVER_UNANSWERED -> old + " did not respond to its heartbeat";
             case TAKEOVER_UNKNOWN -> old + " did not know it";
             default -> "its heartbeats arrive there";
         };

@@ -118,7 +118,7 @@ public final class RestartGrace {
             endNanos = nanos.getAsLong() + duration.toNanos();
             log.info(
                     "this node has restarted without the registry; for {} s ({}), proxies and Nacos clients get an error"
-                            + " in place of an empty answer",
+                            + " in place of an empty response",
                     duration.toSeconds(),
                     Keys.RESTART_GRACE.name());
         }

@@ -175,7 +175,7 @@ public final class KubernetesReader {
                 Excerpt.of(token.map(text -> message.replace(text, "***")).orElse(message), 400);
         return new RefusedException(
                 answer.status(),
-                "it answers " + answer.status() + (shown.isEmpty() ? "" : " (" + shown + ")") + "; "
+                "it responds with " + answer.status() + (shown.isEmpty() ? "" : " (" + shown + ")") + "; "
                         + remedy(answer.status(), namespace));
     }
 

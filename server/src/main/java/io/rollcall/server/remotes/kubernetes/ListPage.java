@@ -40,7 +40,7 @@ final class ListPage {
             throw Json.malformed(broken);
         }
         if (!kind.equals(expectedKind)) {
-            throw new MalformedDocumentException("the answer is no " + expectedKind + " of Kubernetes");
+            throw new MalformedDocumentException("the response is no " + expectedKind + " of Kubernetes");
         }
     }
 

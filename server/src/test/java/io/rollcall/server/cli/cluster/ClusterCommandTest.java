@@ -59,7 +59,7 @@ class ClusterCommandTest {
                             "One node: the setting 'peers' names no other.",
                             "",
                             "NODE  HOME OF      LAST CONTACT  STATE",
-                            "a     0 instances  now           the node that answers",
+                            "a     0 instances  now           the node that responds",
                             "",
                             "Release " + Releases.CURRENT + ": a",
                             "",
@@ -77,7 +77,7 @@ class ClusterCommandTest {
         try (LocalNode b = start("b", 0, port)) {
             Eventually.asserted(() -> assertThat(cluster(b))
                     .contains(
-                            "- http://127.0.0.1:" + port + " does not answer node b: cannot connect",
+                            "- http://127.0.0.1:" + port + " does not respond to node b: cannot connect",
                             "Look at the setting 'peers' of node b")
                     .containsPattern("(?m)^http://127.0.0.1:" + port + " +[?] +down$"));
             try (LocalNode a = start("a", port, b.port())) {

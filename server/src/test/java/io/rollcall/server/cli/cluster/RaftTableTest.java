@@ -60,10 +60,10 @@ class RaftTableTest {
     @Test
     void a_node_without_a_leader_gives_the_reason() {
         assertThat(printed("""
-                {"state":"RUNNING","why":"b does not answer","self":"a","leader":null,"entries":1}"""))
+                {"state":"RUNNING","why":"b does not respond","self":"a","leader":null,"entries":1}"""))
                 .containsExactly(
                         "Node a knows no leader. Persistent entries: 1.",
-                        "Node a cannot change persistent entries: b does not answer.");
+                        "Node a cannot change persistent entries: b does not respond.");
     }
 
     @Test

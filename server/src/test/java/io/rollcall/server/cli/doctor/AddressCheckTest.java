@@ -34,7 +34,7 @@ class AddressCheckTest {
     void an_http_port_in_raft_members_is_found() {
         assertProblem(
                 check("peers=http://a:8761,http://b:8761", "raft.members=a@a:8761,b@b:9761"),
-                "raft.members gives a the port 8761, on which nodes answer HTTP",
+                "raft.members gives a the port 8761, on which nodes serve HTTP",
                 "--raft.members a@a:9761,b@b:9761");
     }
 
@@ -43,7 +43,7 @@ class AddressCheckTest {
         String tls = "tls.key-file=key.pem tls.certificates-file=certificate.pem";
         assertProblem(
                 check("peers=http://a:8761,dns:b:8761", tls),
-                "answers https only: http://a:8761",
+                "serves https only: http://a:8761",
                 "--peers https://a:8761,dns:b:8761");
         assertNoProblem(check("peers=https://a:8761", tls));
     }

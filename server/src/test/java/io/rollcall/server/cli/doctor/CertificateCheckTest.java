@@ -59,7 +59,7 @@ class CertificateCheckTest {
         TestIdentity stranger = TestAuthority.create(folder, "stranger").issue("strange", "dns:a.example", 300);
         assertProblem(
                 check(stranger, authority.certificate(), "a.example"),
-                "CN=stranger, which is not in tls.trusted-file. Other nodes with that file refuse this node.",
+                "CN=stranger, which is not in tls.trusted-file. Other nodes with that file reject this node.",
                 "--tls.trusted-file " + authority.certificate());
     }
 }

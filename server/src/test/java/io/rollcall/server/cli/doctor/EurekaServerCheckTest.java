@@ -48,7 +48,7 @@ class EurekaServerCheckTest {
         try (PatientMock eureka = new PatientMock()) {
             eureka.stubFor(get(anyUrl()).willReturn(notFound()));
             String url = eureka.baseUrl() + "/eureka/";
-            assertThat(check(url).run()).containsExactly(Finding.ok(url + " answers, and is no Rollcall node."));
+            assertThat(check(url).run()).containsExactly(Finding.ok(url + " responds, and is no Rollcall node."));
         }
     }
 

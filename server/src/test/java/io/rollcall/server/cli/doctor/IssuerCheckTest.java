@@ -32,7 +32,7 @@ class IssuerCheckTest {
             List<Finding> found = new IssuerCheck(config).run();
             assertThat(found.get(0)).isEqualTo(Finding.ok("Issuer up has 1 signing key."));
             assertThat(found.get(1).isProblem()).isTrue();
-            assertThat(found.get(1).what()).contains("issuer down", "answers 503");
+            assertThat(found.get(1).what()).contains("issuer down", "responds with 503");
             assertThat(found).hasSize(3);
             assertThat(found.get(2).isProblem()).isFalse();
             assertThat(found.get(2).what()).startsWith("Issuer down has no grace");

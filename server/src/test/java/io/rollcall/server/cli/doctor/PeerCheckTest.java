@@ -96,7 +96,7 @@ class PeerCheckTest {
                         "tls.key-file=" + identity.key(),
                         "tls.certificates-file=" + identity.certificate())) {
             String https = "https://127.0.0.1:" + secured.port();
-            assertProblem(check(secured.url()), "it answers https only", "--peers " + https);
+            assertProblem(check(secured.url()), "it serves https only", "--peers " + https);
             assertProblem(
                     check(plain.url().replace("http:", "https:")), "it speaks no TLS there", "--peers " + plain.url());
             assertProblem(check(https), "no CA that is trusted here", "tls.trusted-file: FILE");

@@ -203,7 +203,7 @@ class NacosCopiesTest {
 
         pass(Duration.ofSeconds(3));
 
-        assertThat(problems()).containsExactly("no answer");
+        assertThat(problems()).containsExactly("no response");
     }
 
     @Test
@@ -216,7 +216,7 @@ class NacosCopiesTest {
 
         assertThat(nacos.ports("shop")).hasSize(499).doesNotContain(77);
         assertThat(nacos.writes).hasSizeLessThan(40);
-        assertThat(problems()).containsExactly("shop: 10.0.0.1:77: Nacos answers 400. It says: too long");
+        assertThat(problems()).containsExactly("shop: 10.0.0.1:77: Nacos responds with 400. It says: too long");
 
         want("shop", copy(77));
         assertThat(nacos.ports("shop")).containsExactly(77);
@@ -240,7 +240,7 @@ class NacosCopiesTest {
         change("pay", copy(1));
         want("shop", copy(2));
         assertThat(nacos.ports("shop")).containsExactly(2);
-        assertThat(problems()).containsExactly("pay: Nacos answers 403. It says: no right");
+        assertThat(problems()).containsExactly("pay: Nacos responds with 403. It says: no right");
 
         nacos.forbidden.clear();
         pass(ConnectionCopies.SHORT_PERIOD);

@@ -55,7 +55,7 @@ class PersistentCopiesTest {
 
     private ServerReader.Answer answer(String server, OutgoingRequest request) {
         if (silentServers.contains(server)) {
-            throw new CommandFailedException("no answer");
+            throw new CommandFailedException("no response");
         }
         if (request.uri().getPath().endsWith("/list")) {
             JsonNode hosts = Documents.tree(
@@ -261,7 +261,7 @@ class PersistentCopiesTest {
         pass(3);
 
         assertThat(stored).hasSize(249);
-        assertThat(export.status().problems()).containsExactly("db: 10.0.0.1:1: Nacos answers 500. It says: \"no\"");
+        assertThat(export.status().problems()).containsExactly("db: 10.0.0.1:1: Nacos responds with 500. It says: \"no\"");
     }
 
     @Test
@@ -280,7 +280,7 @@ class PersistentCopiesTest {
         silentServers.addAll(List.of("a", "b"));
         want();
         pass(100);
-        assertThat(export.status().problems()).containsExactly("db: no answer");
+        assertThat(export.status().problems()).containsExactly("db: no response");
 
         silentServers.remove("b");
         pass(10);

@@ -117,8 +117,8 @@ class RecordedExportTest {
 
             export.passUntil(() -> assertThat(export.err.toString())
                     .contains(
-                            "shop: Nacos answers 403. It needs a new login",
-                            "CART: Nacos answers 403. It needs a new login"));
+                            "shop: Nacos responds with 403. It needs a new login",
+                            "CART: Nacos responds with 403. It needs a new login"));
 
             assertThat(nacos.received("ConnectionSetupRequest")).hasSize(1);
         }
@@ -226,7 +226,7 @@ class RecordedExportTest {
         "2.5.1, http-catalog-with-similar-name, http-registered, 1, 1 copied",
         "2.5.1, http-catalog-with-disabled-instance, http-registered, 0, 1 registered at Nacos itself",
         "2.5.1, http-catalog-with-disabled-copy, http-registered, 0, 1 up to date",
-        "2.2.3, http-no-service, http-registered, 0, Nacos answers 500"
+        "2.2.3, http-no-service, http-registered, 0, Nacos responds with 500"
     })
     void only_the_catalog_of_nacos_2_shows_that_an_address_is_free(
             String version, String catalog, String registration, int writes, String message) throws IOException {

@@ -62,7 +62,7 @@ class DrainCommandTest {
 
         CommandRun run = CommandRun.of("drain", "SHOP", "s-1", "--at", mock.baseUrl());
 
-        assertThat(run.err().strip()).isEqualTo("Waiting: 2 of 12 watching clients, node b does not answer");
+        assertThat(run.err().strip()).isEqualTo("Waiting: 2 of 12 watching clients, node b does not respond");
         assertThat(run.out())
                 .startsWith("SHOP s-1 is out of service. Watchers that know of the drain: 9.")
                 .contains("Watchers that were sent the drain, and do not confirm: 3.");

@@ -160,7 +160,7 @@ class DiffCommandTest {
     void an_unreadable_registry_gives_exit_code_2_and_one_line() {
         theirsIsBusy();
 
-        diff().expectFailure(2, "rollcall: " + theirs.url() + " cannot answer now");
+        diff().expectFailure(2, "rollcall: " + theirs.url() + " is unavailable");
     }
 
     @ParameterizedTest
@@ -208,7 +208,7 @@ class DiffCommandTest {
 
         CommandRun run = watch("2s", "5m").expect(0);
         assertThat(nanos).isEqualTo(Duration.ofSeconds(4).toNanos());
-        assertThat(run.err()).contains("after 1 s: " + theirs.url() + " cannot answer now (503)");
+        assertThat(run.err()).contains("after 1 s: " + theirs.url() + " is unavailable (503)");
     }
 
     @Test
@@ -226,7 +226,7 @@ class DiffCommandTest {
         theirsIsBusy();
 
         CommandRun run = watch("2s", "5s").expect(2);
-        assertThat(run.err()).contains("given up after 5 s: " + theirs.url() + " cannot answer now");
+        assertThat(run.err()).contains("given up after 5 s: " + theirs.url() + " is unavailable");
     }
 
     @Test

@@ -219,7 +219,7 @@ class ImportCommandTest {
                     .expect(2);
 
             assertThat(run.err())
-                    .contains("rollcall: " + small.url() + "/ cannot answer now (503)")
+                    .contains("rollcall: " + small.url() + "/ is unavailable (503)")
                     .containsPattern("\\d+ of 50 were imported")
                     .hasLineCount(1);
         }

@@ -139,7 +139,7 @@ class ListingReaderTest {
                 "500|its log says why",
                 "503|Try again in a while",
                 "429|Try again in a while",
-                "418|answers 418"
+                "418|responds with 418"
             })
     void a_refusal_is_explained(int status, String words) {
         answers(aResponse().withStatus(status));

@@ -216,7 +216,7 @@ class NacosImportTest {
             CommandRun run =
                     CommandRun.of("import", "--from", url(), "--to", node.url()).expect(0);
 
-            assertThat(run.out()).contains("left: SHOP/10.0.0.9:80: the target borrows", "2 were left");
+            assertThat(run.out()).contains("left: SHOP/10.0.0.9:80: the target gets its application", "2 were left");
             assertThat(node.json("/eureka/apps?own=true").findValuesAsText("instanceId"))
                     .containsExactly("10.0.0.2:5432:east");
         }

@@ -128,8 +128,8 @@ class NodeClientTest {
             assertThat(alive).singleElement().hasToString(empty.url() + "/");
             assertThat(skipped)
                     .containsExactly(
-                            silent + "/a/ has not answered a health probe within 0 s",
-                            silent + "/c/ has not answered a health probe within 0 s");
+                            silent + "/a/ has not responded to a health probe within 0 s",
+                            silent + "/c/ has not responded to a health probe within 0 s");
         }
     }
 
@@ -169,7 +169,7 @@ class NodeClientTest {
     void an_answer_that_is_not_of_a_rollcall_node_says_nothing_about_a_name() {
         ask(ok("<html>"), "").expectFailure(2, "no JSON: is it a Rollcall node, and its URL right?");
         ask(jsonResponse("{\"error\":\"Not Found\"}", 404), "").expectFailure(2, "404: is it a Rollcall node");
-        ask(jsonResponse("{\"detail\":\"it\\nstarts\"}", 503), "").expectFailure(2, "cannot answer now: it?starts");
+        ask(jsonResponse("{\"detail\":\"it\\nstarts\"}", 503), "").expectFailure(2, "is unavailable: it?starts");
     }
 
     @Test

@@ -180,11 +180,11 @@ class ExplainedAddressesTest {
                             "It registered from 10.0.3.7.",
                             "two machines use its id, " + RIVALS);
             assertThat(notes(a, b, c)).singleElement().asString().contains(RIVALS);
-            assertThat(CommandRun.at(c, "why", "SHOP").out()).containsOnlyOnce("at b: laptop was refused");
+            assertThat(CommandRun.at(c, "why", "SHOP").out()).containsOnlyOnce("at b: laptop was rejected");
             assertThat(CommandRun.of("why", "SHOP", "laptop", "--at", c.url() + "," + b.url())
                             .expect(1)
                             .out())
-                    .containsOnlyOnce("at b: was refused")
+                    .containsOnlyOnce("at b: was rejected")
                     .doesNotContain("Not asked");
         }
     }

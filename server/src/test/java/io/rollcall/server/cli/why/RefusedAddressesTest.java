@@ -55,7 +55,7 @@ class RefusedAddressesTest {
         node.putJson("/api/v1/instances/SHOP/s", InstanceBody.of(WRONG)).expectProblem(403, CAUSE);
 
         assertThat(CommandRun.at(node, "why", "SHOP", "s").expect(1).out())
-                .startsWith("SHOP s is not registered. 0 s ago, it was refused, because " + CAUSE
+                .startsWith("SHOP s is not registered. 0 s ago, it was rejected, because " + CAUSE
                         + ". The request came from 127.0.0.1.")
                 .contains("eureka.instance.ip-address", "(3 times)");
         assertThat(node.get("/metrics").text()).contains("registry_address_refusals_total 3");
@@ -162,7 +162,7 @@ class RefusedAddressesTest {
                     "--to",
                     secured.serviceUrl().replace("//", "//" + name + ":" + AccessList.secret(name) + "@"));
 
-            assertThat(importAs.apply("apps").expect(1).out()).contains("SHOP/s: addresses.allow refuses its address");
+            assertThat(importAs.apply("apps").expect(1).out()).contains("SHOP/s: addresses.allow rejects its address");
             importAs.apply("ops").expect(0);
             assertThat(secured.registry.addresses().sources().of(WRONG.key())).isEmpty();
         }

@@ -62,7 +62,7 @@ class WhyCommandTest {
                             "How callers reach it:",
                             "- Spring with Eureka's client or Rollcall's starter calls Bob's.example:8080.",
                             "- Nacos, DNS and the Consul catalog give 10.0.0.1:8080.",
-                            "- No node that answered knows where it registered from.",
+                            "- No node that responded knows where it registered from.",
                             "- If calls fail, set eureka.instance.ip-address to an address that callers reach, and"
                                     + " eureka.instance.prefer-ip-address=true. The starter also has both below"
                                     + " spring.cloud.rollcall.instance.",

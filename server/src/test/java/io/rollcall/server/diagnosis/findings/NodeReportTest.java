@@ -56,10 +56,10 @@ class NodeReportTest {
     void a_missing_link_names_the_setting_that_is_wrong() {
         assertThat(problems(link("DOWN", "cannot connect"), "{'state':'NONE'}"))
                 .containsExactly(Finding.problem(
-                        "Node b (http://b:1) does not answer node a: cannot connect.", "Look at its peers."));
+                        "Node b (http://b:1) does not respond to node a: cannot connect.", "Look at its peers."));
         assertThat(problems(link("ONE_WAY", ""), "{'state':'NONE'}"))
                 .containsExactly(Finding.problem(
-                        "Node b (http://b:1) answers node a, but never calls it.", "Look at its peers."));
+                        "Node b (http://b:1) responds to node a, but never calls it.", "Look at its peers."));
     }
 
     @Test
@@ -135,7 +135,7 @@ class NodeReportTest {
                 "UNRESOLVED|false|PROBLEM Node a cannot call the Raft port of c (c:2): DNS does not resolve the name.",
                 "TLS_FAILED|false|PROBLEM Node a cannot call the Raft port of c (c:2): the TLS handshake fails.",
                 "ONLY_INCOMING|false|PROBLEM One-way link: node a cannot call the Raft port of c (c:2), but c calls it.",
-                "ONLY_OUTGOING|true|NOTE Node c answers node a, but never calls its Raft port."
+                "ONLY_OUTGOING|true|NOTE Node c responds to node a, but never calls its Raft port."
             })
     void a_broken_raft_link_is_reported_with_its_cause(LinkState link, boolean reachable, String expected) {
         assertThat(lines(HEALTHY, group("true true " + reachable + ",'address':'c:2','link':'" + link + "'")))
@@ -148,8 +148,8 @@ class NodeReportTest {
             value = {
                 "UNKNOWN_HOST|true|Node a cannot call node b (http://b:1): DNS does not resolve the name.",
                 "CONNECT_TIMEOUT|true|One-way link: node a cannot call node b (http://b:1), but b calls it.",
-                "REFUSED|false|Node b (http://b:1) does not answer node a: why.",
-                "INVALID_CERTIFICATE|true|Node b (http://b:1) does not answer node a: why."
+                "REFUSED|false|Node b (http://b:1) does not respond to node a: why.",
+                "INVALID_CERTIFICATE|true|Node b (http://b:1) does not respond to node a: why."
             })
     void a_broken_link_to_a_peer_is_reported_with_its_cause(PeerReply.Cause cause, boolean calling, String expected) {
         String fields = "'node':'b','cause':'%s','calling':%s,'detail'".formatted(cause, calling);

@@ -60,7 +60,7 @@ class UnknownKeysTest {
                         "eureka.client.registerWithEureka" + is + "it is not needed",
                         "eureka.server.enableSelfPreservation" + is + "use self-preservation.enabled",
                         "eureka.server.response-cache-update-interval-ms" + is
-                                + "it is not needed: an answer always has the node's latest write"));
+                                + "it is not needed: a response always has the node's latest write"));
     }
 
     @Test

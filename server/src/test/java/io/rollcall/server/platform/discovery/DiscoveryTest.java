@@ -146,8 +146,8 @@ class DiscoveryTest {
         pass(600);
 
         assertThat(last()).isEqualTo(peers("http://10.0.0.1:8761"));
-        assertThat(discovery.states().get(0).failure()).contains("nobody answers");
-        assertThat(log.linesWith("nobody answers")).singleElement().asString().contains("its last good answer stands");
+        assertThat(discovery.states().get(0).failure()).contains("nobody responds");
+        assertThat(log.linesWith("nobody responds")).singleElement().asString().contains("its last good response stands");
 
         dns.away = false;
         pass(600);

@@ -108,7 +108,7 @@ class ForeignVipTest {
                 .satisfiesExactly(
                         warning -> assertThat(warning)
                                 .startsWith("WARN admitted POST /eureka/apps/ORDERS (ORDERS/o-1) from 'orders' at"
-                                        + " 127.0.0.1: access.strict-vips would refuse the virtual address payment.")
+                                        + " 127.0.0.1: access.strict-vips would reject the virtual address payment.")
                                 .contains("orders register=ORDERS*,PAYMENT"),
                         refusal ->
                                 assertThat(refusal).startsWith("WARN refused POST /eureka/apps/ORDERS (ORDERS/o-1)"));

@@ -203,7 +203,7 @@ class LaterAnswersTest {
     void an_answer_after_the_time_out_is_discarded() {
         Map.of("put", ask("PUT", "/slow/put/brief"), "post", ask("POST", "/slow/post/brief"))
                 .forEach((name, asked) -> {
-                    asked.join().expectProblem(503, "no answer in time");
+                    asked.join().expectProblem(503, "no response in time");
                     assertThat(slow().suspended(name).resume("words")).isFalse();
                 });
         node.put("/eureka/apps/A/unknown").expect(404);

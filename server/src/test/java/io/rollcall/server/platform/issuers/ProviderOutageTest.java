@@ -35,7 +35,7 @@ class ProviderOutageTest {
             kube.renew(kube.token(HOUR)).expect(200);
             kube.renew(kube.tokenOfUnknownKey()).expectProblem(503, "issuer kube");
             kube.renew(kube.token(MINUTE.negated())).expectProblem(401, "expired");
-            assertThat(kube.warnings()).contains("issuer kube", "its last keys apply", "answers 503");
+            assertThat(kube.warnings()).contains("issuer kube", "its last keys apply", "responds with 503");
             assertThat(kube.get("/metrics").text()).contains("registry_issuer_up{issuer=\"kube\"} 0");
             assertThat(log.linesWith(kube.issuer.url())).hasSize(1);
         }
@@ -54,7 +54,7 @@ class ProviderOutageTest {
         kube.renew(kube.token(HOUR)).expect(200);
         kube.renew(kube.token(Duration.ofMinutes(-10))).expect(200);
         kube.time.pass(Provider.TIMEOUT);
-        assertThat(kube.warnings()).contains("no complete answer within 10 s");
+        assertThat(kube.warnings()).contains("no complete response within 10 s");
 
         kube.issuer.recover();
         kube.time.expectNoAnswer(pool -> false);

@@ -73,7 +73,7 @@ class ProviderRoutesTest {
 
         provider.fail();
         assertThatThrownBy(this::keys)
-                .hasMessageContaining("directly: it answers 503; through the proxy: cannot connect");
+                .hasMessageContaining("directly: it responds with 503; through the proxy: cannot connect");
     }
 
     @Test

@@ -116,7 +116,7 @@ class NacosLimitsTest {
         budget.take(Share.UNREAD_ANSWERS, all);
         NODE.local.register(LocalNode.instance("long", "one").withMetadata(Map.of("a", "x".repeat(2_000))));
         NODE.pass(1);
-        assertRefused(client.ask("ServiceQueryRequest", "long", ""), 503, "unread answers");
+        assertRefused(client.ask("ServiceQueryRequest", "long", ""), 503, "unread responses");
         assertThat(client.unread()).isEmpty();
 
         budget.giveBack(Share.UNREAD_FRAMES, all);

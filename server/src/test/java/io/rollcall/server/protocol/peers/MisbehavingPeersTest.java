@@ -131,7 +131,7 @@ class MisbehavingPeersTest {
     void a_503_may_lack_retry_after() {
         answers(aResponse().withStatus(503));
 
-        assertThat(send()).isEqualTo(new PeerReply.Busy(Duration.ZERO, "it is there and cannot answer now (503)"));
+        assertThat(send()).isEqualTo(new PeerReply.Busy(Duration.ZERO, "it runs, but is unavailable (503)"));
     }
 
     @ParameterizedTest
@@ -162,7 +162,7 @@ class MisbehavingPeersTest {
 
             sender.time.pass(Duration.ofMillis(1));
 
-            Sender.assertFailed(Sender.await(reply), "no whole answer within 2000 ms");
+            Sender.assertFailed(Sender.await(reply), "no whole response within 2000 ms");
         }
     }
 
@@ -174,11 +174,11 @@ class MisbehavingPeersTest {
             link.heardBack();
             link.changeBack(text -> "HTTP/1.1 200 OK\r\nContent-Length: 5000\r\n\r\nx");
             usualAnswer.complete(utf8("yes"));
-            Eventually.until("the answer begins", () -> !link.heardBack().isEmpty());
+            Eventually.until("the response begins", () -> !link.heardBack().isEmpty());
 
             sender.time.pass(Duration.ofMillis(1));
 
-            Sender.assertFailed(Sender.await(reply), "no whole answer within 2000 ms");
+            Sender.assertFailed(Sender.await(reply), "no whole response within 2000 ms");
         }
     }
 

@@ -60,7 +60,7 @@ class OlderPeersTest {
             assertThat(peer.messages).isEmpty();
             for (String command : List.of("cluster", "doctor")) {
                 assertThat(CommandRun.at(node, command).out())
-                        .contains("refuses http://127.0.0.1:" + server.port() + ", because " + reason + ": " + REMEDY);
+                        .contains("rejects http://127.0.0.1:" + server.port() + ", because " + reason + ": " + REMEDY);
             }
             node.post("/eureka/apps/SHOP", InstanceBody.up("SHOP", "s")).expectProblem(503, "older release");
 

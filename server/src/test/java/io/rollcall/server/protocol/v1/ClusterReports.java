@@ -88,7 +88,7 @@ public final class ClusterReports {
         ClusterView view = new ClusterView(
                 A,
                 false,
-                "no peer has answered for 10 s",
+                "no peer has responded for 10 s",
                 false,
                 List.of(node(A, 17), b, c),
                 List.of(

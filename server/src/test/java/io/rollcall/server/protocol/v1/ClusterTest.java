@@ -79,8 +79,8 @@ class ClusterTest {
         assertThat(cluster.at("/mesh").findValuesAsText("why"))
                 .containsExactly(
                         "it leads to no peer: no address of e was found",
-                        "it does not answer: connection refused",
-                        "it answers, but sends no requests to this node",
+                        "it does not respond: connection refused",
+                        "it responds, but sends no requests to this node",
                         "this node has not called it yet");
         assertThat(cluster.at("/mesh").findValuesAsText("look"))
                 .containsExactly(

@@ -114,7 +114,7 @@ class NetworkDialerTest {
     void an_expected_status_is_healthy(int status, String expected) {
         answers(aResponse().withStatus(status));
 
-        assertThat(dial(Map.of(), expected)).isEqualTo(CheckResult.good("answers " + status));
+        assertThat(dial(Map.of(), expected)).isEqualTo(CheckResult.good("responds with " + status));
     }
 
     @Test
@@ -136,7 +136,7 @@ class NetworkDialerTest {
     void an_unexpected_status_is_unhealthy(int status) {
         answers(aResponse().withStatus(status));
 
-        assertBad(dial(), "it answers " + status + ", expected 200-299");
+        assertBad(dial(), "it responds with " + status + ", expected 200-299");
     }
 
     @ParameterizedTest
@@ -147,7 +147,7 @@ class NetworkDialerTest {
                     .withStatus(status)
                     .withHeader("Location", "http://127.0.0.1:" + elsewhere.port() + "/"));
 
-            assertThat(dial(Map.of(), "200-399")).isEqualTo(CheckResult.good("answers " + status));
+            assertThat(dial(Map.of(), "200-399")).isEqualTo(CheckResult.good("responds with " + status));
             assertThat(elsewhere.ended).isEmpty();
             assertThat(server.getAllServeEvents()).hasSize(1);
         }
@@ -157,7 +157,7 @@ class NetworkDialerTest {
     @ValueSource(strings = {"", "HTTP/1.1 200 OK\r\nX: y"})
     void a_missing_or_unfinished_head_times_out(String sent) throws IOException {
         try (OddServer silent = OddServer.sending(sent)) {
-            assertBad(rig.timeOut(CheckSpec.Kind.HTTP, silent), "it sent no complete answer within 800 ms");
+            assertBad(rig.timeOut(CheckSpec.Kind.HTTP, silent), "it sent no complete response within 800 ms");
         }
     }
 
@@ -173,7 +173,7 @@ class NetworkDialerTest {
                     rig.pass(DialerRig.TIMEOUT.dividedBy(4));
                 }
 
-                assertBad(DialerRig.await(result), "it sent no complete answer within 800 ms");
+                assertBad(DialerRig.await(result), "it sent no complete response within 800 ms");
             }
         }
     }
@@ -181,7 +181,7 @@ class NetworkDialerTest {
     @Test
     void an_unfinished_body_is_not_read() throws IOException {
         try (OddServer slow = OddServer.sending("HTTP/1.1 200 OK\r\nContent-Length: 1000\r\n\r\nx")) {
-            assertThat(rig.dial(http(slow.port(), "/"))).isEqualTo(CheckResult.good("answers 200"));
+            assertThat(rig.dial(http(slow.port(), "/"))).isEqualTo(CheckResult.good("responds with 200"));
         }
     }
 
@@ -189,7 +189,7 @@ class NetworkDialerTest {
     void an_endless_body_is_not_read_and_the_connection_is_closed() throws IOException {
         try (OddServer endless = new OddServer(
                 OddServer.repeats("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n", "1\r\nx\r\n"))) {
-            assertThat(rig.dial(http(endless.port(), "/"))).isEqualTo(CheckResult.good("answers 200"));
+            assertThat(rig.dial(http(endless.port(), "/"))).isEqualTo(CheckResult.good("responds with 200"));
             endless.awaitEnded(1);
         }
     }
@@ -223,7 +223,7 @@ class NetworkDialerTest {
             })
     void a_server_without_http_is_unhealthy_for_http_and_healthy_for_tcp(String words) throws IOException {
         try (OddServer odd = OddServer.sending(words)) {
-            assertBad(rig.dial(http(odd.port(), "/")), "its answer is not HTTP/1.1");
+            assertBad(rig.dial(http(odd.port(), "/")), "its response is not HTTP/1.1");
             assertThat(rig.dial(tcp(odd.port())).kind()).isEqualTo(CheckResult.Kind.GOOD);
         }
     }
@@ -261,7 +261,7 @@ class NetworkDialerTest {
             }
             hanging.awaitRequests(64);
             rig.pass(DialerRig.TIMEOUT);
-            stuck.forEach(result -> assertBad(DialerRig.await(result), "no complete answer"));
+            stuck.forEach(result -> assertBad(DialerRig.await(result), "no complete response"));
             hanging.awaitEnded(64);
         }
         rig.close();
@@ -329,7 +329,7 @@ class NetworkDialerTest {
                 (in, out) -> out.write("HTTP/1.1 200 OK\r\n\r\n".getBytes(StandardCharsets.US_ASCII)))) {
             CheckTarget target =
                     DialerRig.target(CheckSpec.Kind.HTTP, loopback, six.port(), "db.example", HttpCheckRequest.DEFAULT);
-            assertThat(rig.dial(target)).isEqualTo(CheckResult.good("answers 200"));
+            assertThat(rig.dial(target)).isEqualTo(CheckResult.good("responds with 200"));
             six.awaitEnded(1);
             assertThat(six.ended.get(0)).contains("Host: [0:0:0:0:0:0:0:1]:" + six.port() + "\r\n");
         }

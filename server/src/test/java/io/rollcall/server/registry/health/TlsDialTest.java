@@ -82,7 +82,7 @@ class TlsDialTest {
         WireMockServer server = serving(namedServer, aResponse().withStatus(204));
         trust(protocol, named);
 
-        assertThat(dial(server.httpsPort(), "db.example")).isEqualTo(CheckResult.good("answers 204"));
+        assertThat(dial(server.httpsPort(), "db.example")).isEqualTo(CheckResult.good("responds with 204"));
         server.verify(
                 getRequestedFor(urlEqualTo("/health")).withHeader("Host", equalTo("db.example:" + server.httpsPort())));
     }
@@ -91,7 +91,7 @@ class TlsDialTest {
     void an_unexpected_status_is_unhealthy() throws Exception {
         WireMockServer server = serving(namedServer, aResponse().withStatus(302).withHeader("Location", "/health"));
 
-        assertBad(dial(server.httpsPort(), "db.example"), "it answers 302");
+        assertBad(dial(server.httpsPort(), "db.example"), "it responds with 302");
         assertThat(server.getAllServeEvents()).hasSize(1);
     }
 
@@ -101,7 +101,7 @@ class TlsDialTest {
         WireMockServer server = serving(numberedServer, aResponse());
         trust("TLS", numbered);
 
-        assertThat(dial(server.httpsPort(), host)).isEqualTo(CheckResult.good("answers 200"));
+        assertThat(dial(server.httpsPort(), host)).isEqualTo(CheckResult.good("responds with 200"));
         server.verify(getRequestedFor(urlEqualTo("/health"))
                 .withHeader("Host", equalTo("127.0.0.1:" + server.httpsPort()))
                 .withoutHeader("X-Evil"));
@@ -123,8 +123,8 @@ class TlsDialTest {
         WireMockServer server = serving(numberedServer, aResponse());
         trust("TLS", numbered);
 
-        assertThat(dial(server.httpsPort(), "x".repeat(64))).isEqualTo(CheckResult.good("answers 200"));
-        assertThat(dial(server.httpsPort(), "x.".repeat(127) + "x")).isEqualTo(CheckResult.good("answers 200"));
+        assertThat(dial(server.httpsPort(), "x".repeat(64))).isEqualTo(CheckResult.good("responds with 200"));
+        assertThat(dial(server.httpsPort(), "x.".repeat(127) + "x")).isEqualTo(CheckResult.good("responds with 200"));
     }
 
     @Test
@@ -157,7 +157,7 @@ class TlsDialTest {
     void a_long_body_is_not_read() throws Exception {
         WireMockServer server = serving(namedServer, aResponse().withBody(new byte[4 << 20]));
 
-        assertThat(dial(server.httpsPort(), "db.example")).isEqualTo(CheckResult.good("answers 200"));
+        assertThat(dial(server.httpsPort(), "db.example")).isEqualTo(CheckResult.good("responds with 200"));
     }
 
     @Test
@@ -179,14 +179,14 @@ class TlsDialTest {
                 out.write(b);
             }
         })) {
-            assertThat(dial(tiny.port(), "db.example")).isEqualTo(CheckResult.good("answers 200"));
+            assertThat(dial(tiny.port(), "db.example")).isEqualTo(CheckResult.good("responds with 200"));
         }
     }
 
     @Test
     void a_stalled_handshake_times_out() throws Exception {
         try (OddServer silent = OddServer.sending("")) {
-            assertBad(rig.timeOut(CheckSpec.Kind.HTTPS, silent), "it sent no complete answer within 800 ms");
+            assertBad(rig.timeOut(CheckSpec.Kind.HTTPS, silent), "it sent no complete response within 800 ms");
             silent.awaitEnded(1);
         }
     }

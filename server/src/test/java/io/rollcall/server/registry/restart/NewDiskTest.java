@@ -59,7 +59,7 @@ class NewDiskTest {
         b.replaceDisk();
         LocalNode node = startBeyondSyncTimeout();
 
-        assertThat(node.get("/health/ready").expect(200).text()).contains("refuses reads while its clients register");
+        assertThat(node.get("/health/ready").expect(200).text()).contains("rejects reads while its clients register");
         node.put("/eureka/apps/ORDERS/at-a").expect(404);
         cluster.time.pass(ofSeconds(70));
         node.register("ORDERS", "at-b");

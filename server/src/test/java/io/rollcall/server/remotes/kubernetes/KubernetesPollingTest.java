@@ -111,7 +111,7 @@ class KubernetesPollingTest {
                 .withQueryParam("continue", equalTo("old"))
                 .willReturn(status(code)));
         pass(5);
-        assertThat(failure()).contains("it answers " + code);
+        assertThat(failure()).contains("it responds with " + code);
         assertThat(ids()).isEqualTo(THREE);
 
         api.answer(SLICES, okJson(page("n+w=", pod(5))));
@@ -125,9 +125,9 @@ class KubernetesPollingTest {
     static Stream<Arguments> failures() {
         return Stream.of(
                 Arguments.of(
-                        "it answers 401 (bad ***); the token in",
+                        "it responds with 401 (bad ***); the token in",
                         jsonResponse("{\"message\":\"bad first-token\"}", 401)),
-                Arguments.of("it answers 403; the account needs a Role", status(403)),
+                Arguments.of("it responds with 403; the account needs a Role", status(403)),
                 Arguments.of("redirects are not followed", temporaryRedirect(SLICES)),
                 Arguments.of("no ServiceList of Kubernetes", okJson("{}")),
                 Arguments.of("not JSON", okJson("{\"kind\":\"ServiceList\",\"items\":[")),
@@ -178,7 +178,7 @@ class KubernetesPollingTest {
 
         pass(seconds - 1);
         assertThat(api.mock.getAllServeEvents()).isEmpty();
-        assertThat(failure()).endsWith("it answers 429; it is starting, or overloaded");
+        assertThat(failure()).endsWith("it responds with 429; it is starting, or overloaded");
 
         pass(7);
         assertThat(ids()).containsExactly("pod-4");
@@ -189,7 +189,7 @@ class KubernetesPollingTest {
         api.refuse(403, "User \"rollcall\" cannot list");
         pass(5);
         String cause = api.url()
-                + ": it answers 403 (User \"rollcall\" cannot list); the account needs a Role to list services"
+                + ": it responds with 403 (User \"rollcall\" cannot list); the account needs a Role to list services"
                 + " and endpointslices in the namespace shop, which the chart's value kubernetesRemote.namespaces grants";
 
         assertThat(CommandRun.at(node, "cluster").out())

@@ -91,7 +91,7 @@ class KubernetesRemoteTest {
     private void readSeveralNamespaces(LocalNode node) {
         pollUntil(node, () -> assertThat(lines(node, "some")).isEqualTo(RecordedLists.PODS));
         assertThat(CommandRun.at(node, "cluster").out())
-                .contains("except missing: it answers 403", "the account needs a ClusterRole");
+                .contains("except missing: it responds with 403", "the account needs a ClusterRole");
 
         shell.run("kubectl create clusterrole all --verb=list --resource=services,endpointslices");
         shell.run("kubectl create clusterrolebinding all --clusterrole=all --serviceaccount=registry:rollcall");

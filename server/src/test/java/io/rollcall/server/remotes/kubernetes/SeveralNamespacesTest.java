@@ -83,7 +83,7 @@ class SeveralNamespacesTest {
         api.put("shop", "orders", pod(3));
         pass(30);
         assertOffered("pod-1", "pod-3");
-        assertThat(report().failure()).contains("except bank: it answers 403");
+        assertThat(report().failure()).contains("except bank: it responds with 403");
 
         restartAfter(Duration.ofSeconds(30));
         pass(10);
@@ -112,7 +112,7 @@ class SeveralNamespacesTest {
         pass(10);
 
         assertThat(CommandRun.at(cluster.node("a"), "why", "pay").out())
-                .containsIgnoringWhitespaces("except bank: it answers 403");
+                .containsIgnoringWhitespaces("except bank: it responds with 403");
     }
 
     @Test

@@ -47,14 +47,14 @@ final class HandshakeFailures {
 
     String explain(@Nullable String message) {
         if (message == null || UNREADABLE_ALERT.matcher(message).find()) {
-            return "it gave up and named no reason. Either the handshake took too long for it, or it refuses the certificate"
+            return "it gave up and named no reason. Either the handshake took too long for it, or it rejects the certificate"
                     + certificateHint();
         }
         if (message.startsWith(NO_KEY)) {
-            return "it needs a signature with SHA-1, which this node refuses: update its TLS library";
+            return "it needs a signature with SHA-1, which this node rejects: update its TLS library";
         }
         return REFUSAL.matcher(message).find()
-                ? "it refuses the certificate (" + message + ")" + certificateHint()
+                ? "it rejects the certificate (" + message + ")" + certificateHint()
                 : message;
     }
 

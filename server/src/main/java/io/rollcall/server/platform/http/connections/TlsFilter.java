@@ -148,7 +148,7 @@ final class TlsFilter extends BaseFilter {
                 break;
             }
             if (tls.phase == Phase.ESTABLISHED && input.get(input.position()) == TlsRecords.HANDSHAKE) {
-                throw new SSLException("it began a second handshake within a connection, which this server refuses");
+                throw new SSLException("it began a second handshake within a connection, which this server rejects");
             }
             boolean wasEstablished = tls.phase == Phase.ESTABLISHED;
             Buffer plain = decrypt(context, tls, input, length);

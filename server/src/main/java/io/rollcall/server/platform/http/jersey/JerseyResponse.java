@@ -84,7 +84,7 @@ final class JerseyResponse implements ContainerResponseWriter {
     @Override
     public void setSuspendTimeout(long time, TimeUnit unit) {
         if (!suspended) {
-            throw new IllegalStateException("nothing waits for this answer yet");
+            throw new IllegalStateException("nothing waits for this response yet");
         }
         response.getSuspendContext().setTimeout(time, unit);
     }
@@ -144,7 +144,7 @@ final class JerseyResponse implements ContainerResponseWriter {
     /** Claims the answer for this thread. Returns false if the request has ended or the client is gone. */
     private boolean begin() {
         if (!writer.compareAndSet(null, Thread.currentThread()) && !isWriter()) {
-            throw new IllegalStateException("this request is answered already");
+            throw new IllegalStateException("this request already has a response");
         }
         abandoned = !connection.isOpen() || !response.isSuspended();
         return !abandoned;

@@ -84,7 +84,7 @@ public final class AsyncResponses implements ResourceMethodInvocationHandlerProv
             writers.execute(writing);
         } catch (RejectedExecutionException ending) {
             // The queue has room while the server runs. After the shutdown, all connections are closed anyway.
-            log.debug("an answer came after the end", ending);
+            log.debug("a response came after the end", ending);
         }
     }
 

@@ -191,7 +191,7 @@ public record ReplySender(
                     request.getRequestURI(),
                     failure);
         } else {
-            log.debug("a connection closed before its answer was complete: {}", failure.getMessage(), failure);
+            log.debug("a connection closed before its response was complete: {}", failure.getMessage(), failure);
         }
         if (!response.isCommitted()) {
             response.reset();

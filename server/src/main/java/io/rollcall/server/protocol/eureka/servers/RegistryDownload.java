@@ -65,7 +65,7 @@ final class RegistryDownload {
         LimitedInputStream body = new LimitedInputStream(response.body(), MAX_BYTES);
         try (InputStream in = body) {
             if (response.head().status() != 200) {
-                return RegistryCopy.failed("it answers " + response.head().status() + " to apps/: "
+                return RegistryCopy.failed("it responds with " + response.head().status() + " to apps/: "
                         + HttpEurekaTransport.explained(response.head().status()));
             }
             boolean packed = response.head().header("Content-Encoding").equalsIgnoreCase("gzip");
@@ -79,7 +79,7 @@ final class RegistryDownload {
             return new RegistryCopy(instances, "", body.count());
         } catch (MalformedDocumentException | IOException broken) {
             return RegistryCopy.failed(
-                    "its answer to apps/ cannot be read: " + Excerpt.of(String.valueOf(broken.getMessage()), 200));
+                    "its response to apps/ cannot be read: " + Excerpt.of(String.valueOf(broken.getMessage()), 200));
         }
     }
 

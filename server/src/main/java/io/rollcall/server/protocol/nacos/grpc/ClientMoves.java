@@ -82,7 +82,7 @@ public final class ClientMoves {
         if (!node.mayBeRead()) {
             List<GrpcSession> staying = sessions.staying();
             if (!staying.isEmpty()) {
-                log.warn("this node refuses lists, and asks its Nacos clients to move; /health/ready says why");
+                log.warn("this node rejects lists, and asks its Nacos clients to move; /health/ready says why");
             }
             staying.forEach(this::ask);
         } else if (node.standing().announced() != Standing.CURRENT) {

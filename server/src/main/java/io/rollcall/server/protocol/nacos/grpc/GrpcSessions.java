@@ -103,7 +103,7 @@ public final class GrpcSessions {
         }
         if (!takeRoom(sessionBytes)) {
             limits.closed(session.address());
-            log.warn("refused a Nacos connection: {}", memory.budget().refuse(Share.CONNECTIONS));
+            log.warn("rejected a Nacos connection: {}", memory.budget().refuse(Share.CONNECTIONS));
             return null;
         }
         synchronized (anonymous) {

@@ -89,7 +89,7 @@ final class StalledReader extends ChannelOutboundHandlerAdapter {
     private void check() {
         if (isStalled()) {
             log.warn(
-                    "disconnected the Nacos client at {}, which took no answer or push for {} s",
+                    "disconnected the Nacos client at {}, which took no response or push for {} s",
                     socket.channel().remoteAddress(),
                     limit.toSeconds());
             ChannelFuture _ = socket.close();

@@ -427,7 +427,7 @@ public final class ConnectionInstances {
         try {
             change.run();
         } catch (NacosException refused) {
-            log.debug("the registry refused a change of {}: {}", key, refused.getMessage());
+            log.debug("the registry rejected a change of {}: {}", key, refused.getMessage());
         }
     }
 

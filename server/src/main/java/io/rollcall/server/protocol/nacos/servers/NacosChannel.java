@@ -142,7 +142,7 @@ public final class NacosChannel implements AutoCloseable {
 
     private String explain(Status status) {
         if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
-            return "no answer within " + Words.time(within);
+            return "no response within " + Words.time(within);
         }
         Throwable cause = status.getCause();
         return cause == null

@@ -124,7 +124,7 @@ public final class NacosHttp {
             }
             if (answer.status() == 500) {
                 throw new ServerReader.RefusedException(
-                        500, "has refused the login, as Nacos 3 does for a wrong password: check that, and its log");
+                        500, "has rejected the credentials, as Nacos 3 does for a wrong password: check that, and its log");
             }
             if (!NO_ROUTE.contains(answer.status())) {
                 throw refused(answer);
@@ -155,7 +155,7 @@ public final class NacosHttp {
                         : "needs credentials: put name and password into the URL, or into a --credentials-file";
             case 404 -> "is no Nacos server: give the address that Nacos clients use, with /nacos at its end";
             case 410 -> "has turned its HTTP API v1 off: set nacos.core.api.compatibility.client.enabled=true there";
-            default -> "cannot answer now: its log says why";
+            default -> "is unavailable: its log says why";
         };
         return new ServerReader.RefusedException(answer.status(), why);
     }

@@ -33,7 +33,7 @@ public record RetirementResource(NodeContext node) {
     private static Response unknown(StoredName application) {
         return new Problem(
                         ProblemCode.NO_SUCH_APPLICATION,
-                        "no node that answers knows of an outage of '" + Excerpt.of(application.shown())
+                        "no node that responds knows of an outage of '" + Excerpt.of(application.shown())
                                 + "'; check the name and the namespace")
                 .response();
     }

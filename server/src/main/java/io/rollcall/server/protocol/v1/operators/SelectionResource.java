@@ -105,6 +105,6 @@ public final class SelectionResource {
     }
 
     private static ProblemException wrongPosition() {
-        return ProblemException.badRequest("after must be the field next of the previous answer");
+        return ProblemException.badRequest("after must be the field next of the previous response");
     }
 }

@@ -80,14 +80,14 @@ record ProviderCalls(IssuerKeys source) {
                     : "";
             throw refusal(error, description);
         }
-        throw new ProviderException(endpoint + " answers " + answer.status() + " without an ID token");
+        throw new ProviderException(endpoint + " responds with " + answer.status() + " without an ID token");
     }
 
     private ProblemException refusal(String error, String description) {
         boolean isAboutClient = error.equals("invalid_client") || error.equals("unauthorized_client");
         return new ProblemException(
                 ProblemCode.UNKNOWN_CREDENTIALS,
-                "issuer " + source.issuer().name() + " refuses the sign-in: "
+                "issuer " + source.issuer().name() + " rejects the sign-in: "
                         + Excerpt.of(Words.printable(error + description), LONGEST_CAUSE)
                         + (isAboutClient ? "; check audience and secret-file in the setting issuers" : ""));
     }
@@ -113,7 +113,7 @@ record ProviderCalls(IssuerKeys source) {
         WholeAnswer answer =
                 source.provider().send(request("GET", endpoint).with("Authorization", "Bearer " + tokens.access()));
         if (answer.status() != 200) {
-            throw new ProviderException(endpoint + " answers " + answer.status());
+            throw new ProviderException(endpoint + " responds with " + answer.status());
         }
         return json(endpoint, answer);
     }
@@ -128,13 +128,13 @@ record ProviderCalls(IssuerKeys source) {
                     JSONObjectUtils.parse(new String(answer.body(), StandardCharsets.UTF_8)), Map.of());
         } catch (ParseException malformed) {
             // Do not pass on the parser's message, because it may quote a token.
-            throw new ProviderException(endpoint + " answers " + answer.status() + " without a JSON object");
+            throw new ProviderException(endpoint + " responds with " + answer.status() + " without a JSON object");
         }
     }
 
     private URI endpoint(String field, Function<ProviderEndpoints, Optional<URI>> choice) {
         ProviderEndpoints all = source.endpoints()
-                .orElseThrow(() -> unavailable(source.failure().orElse("it has not answered yet")));
+                .orElseThrow(() -> unavailable(source.failure().orElse("it has not responded yet")));
         return choice.apply(all).orElseThrow(() -> unavailable("its discovery document has no " + field));
     }
 

@@ -21,9 +21,9 @@ class HandshakeFailuresTest {
             HandshakeFailures failures = new HandshakeFailures(() -> own);
 
             assertThat(failures.explain("Received fatal alert: certificate_unknown"))
-                    .startsWith("it refuses the certificate");
+                    .startsWith("it rejects the certificate");
             assertThat(failures.explain("error:10000418:SSL routines:OPENSSL_internal:TLSV1_ALERT_UNKNOWN_CA"))
-                    .startsWith("it refuses the certificate");
+                    .startsWith("it rejects the certificate");
             assertThat(failures.explain("error:10000070:SSL routines:OPENSSL_internal:BAD_PACKET_LENGTH"))
                     .contains("does the client trust that CA");
             assertThat(failures.explain(null)).contains("took too long");

@@ -134,7 +134,7 @@ class EurekaTrustTest {
                 .expect(200)
                 .json();
         return NodeRules.of(Documents.read(report, ClusterDocument.class)).stream()
-                .filter(finding -> finding.what().contains("has refused the changes"))
+                .filter(finding -> finding.what().contains("has rejected the changes"))
                 .toList();
     }
 }

@@ -221,7 +221,7 @@ class CallersTest {
 
             cluster.node("c").close();
             assertThat(cluster.node("a").json(CALLERS).path("gaps"))
-                    .hasToString("[\"Node c did not answer, so its clients are missing.\"]");
+                    .hasToString("[\"Node c did not respond, so its clients are missing.\"]");
         }
     }
 }

@@ -31,18 +31,18 @@ class ClusterBrowserTest extends HeadlessBrowserTest {
         see("#nodes td.link", "Up", "Up", "Up");
         read("#nodes td.digest", "equal 3 s ago");
         see(".title .state", "Healthy");
-        read("#heap", "Registry", "Cached answers", "MiB");
+        read("#heap", "Registry", "Cached responds", "MiB");
 
         node.cluster = ClusterReports.broken();
-        node.state.notReady(NotReadyReason.Cause.UNREACHABLE, "no peer has answered for 10 s");
+        node.state.notReady(NotReadyReason.Cause.UNREACHABLE, "no peer has responded for 10 s");
 
         see("#nodes td.link", "Not ready", "Down", "One way", "New");
         assertThat(texts("#nodes td.digest")).hasSize(4).noneMatch(cell -> cell.contains("equal"));
         see("#picture .broken title", "a and b: broken", "a and c: broken");
         read(
                 "#problems",
-                "Node a is not ready: no peer has answered for 10 s.",
-                "Node b (http://b:1) does not answer node a: connection refused.",
+                "Node a is not ready: no peer has responded for 10 s.",
+                "Node b (http://b:1) does not respond to node a: connection refused.",
                 "the setting 'peers' of node c",
                 "hides 16 instances",
                 "Node a warns: the certificate ends on 2026-03-12");
@@ -192,7 +192,7 @@ class ClusterBrowserTest extends HeadlessBrowserTest {
             cluster.c.close();
             see("#raft header .state", "At risk");
             see("#raft td.link", "Reachable", "Reachable", "Unreachable");
-            read("#problems .bad", "Node c (", "does not answer node a");
+            read("#problems .bad", "Node c (", "does not respond to node a");
             String note =
                     "Node a cannot reach the Raft port of c. One more failure stops changes of persistent entries.";
             read("#problems .warn", note);
@@ -202,7 +202,7 @@ class ClusterBrowserTest extends HeadlessBrowserTest {
 
             cluster.a.close();
             see("#connection", "Offline");
-            read("#disconnected", "Node a does not answer.");
+            read("#disconnected", "Node a does not respond.");
             see("#disconnected a", "b");
             ScreenshotsBrowserTest.take("offline");
             click("nav a[href='#']");

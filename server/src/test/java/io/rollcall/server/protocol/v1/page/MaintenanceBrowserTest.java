@@ -108,7 +108,7 @@ class MaintenanceBrowserTest extends HeadlessBrowserTest {
             passUntil(first, SAFE);
         }
         pollNow();
-        see(STATE, "The node does not answer.");
+        see(STATE, "The node does not respond.");
     }
 
     private static void passUntil(LocalNode at, String state) {

@@ -173,7 +173,7 @@ class SignInResourceTest {
         redeem().expectProblem(401, "wrong secret", "secret-file");
         for (String body : List.of("", "null", "[]", "<html>", "{}")) {
             answer("/token", 200, body);
-            redeem().expectProblem(503, "issuer company", "/token answers 200");
+            redeem().expectProblem(503, "issuer company", "/token responds with 200");
         }
     }
 

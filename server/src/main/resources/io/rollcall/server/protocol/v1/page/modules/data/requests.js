@@ -60,7 +60,7 @@ export async function send(path, options = {}) {
   const problem = await response.json().catch(() => null);
   const advice = ["NO_QUORUM", "IN_DOUBT"].includes(problem?.code)
     ? ". Persistent entries need a majority of the Raft members, which the view Cluster shows" : "";
-  throw new Refusal(response.status, (problem?.detail ?? `the node answers ${response.status}`) + advice, problem);
+  throw new Refusal(response.status, (problem?.detail ?? `the node responds with ${response.status}`) + advice, problem);
 }
 
 /** Keeps the token of a login for this tab. @param {Response} response */
@@ -101,7 +101,7 @@ export async function revokeToken() {
     return nodes && `${start} these nodes have not confirmed that it is revoked: ${nodes}.`;
   } catch (failure) {
     if (failure instanceof Refusal && failure.status === 401) return "";
-    const cause = failure instanceof Refusal ? failure.message : "the node does not answer";
+    const cause = failure instanceof Refusal ? failure.message : "the node does not respond";
     return `${start} it stays valid until it expires: ${cause}.`;
   }
 }
@@ -126,7 +126,7 @@ export async function change(method, path, { body, headers = {}, waitMillis = 0,
     return await response.json().catch(() => null);
   } catch (failure) {
     if (failure instanceof Refusal) throw failure;
-    throw new Error("the node did not answer, so it may or may not have made the change", { cause: failure });
+    throw new Error("the node did not respond, so it may or may not have made the change", { cause: failure });
   } finally {
     if (!isQuiet) announceChange();
   }

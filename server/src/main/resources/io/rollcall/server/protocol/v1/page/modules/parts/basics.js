@@ -66,7 +66,7 @@ export const empty = (...children) => h("p", { class: "empty" }, ...children);
 
 /** Stands in for a document that has not arrived. @param {Error | null} failure */
 export const pending = (failure) =>
-  empty(failure === null ? "Loading…" : "status" in failure ? sentence(failure.message) : "The node does not answer.");
+  empty(failure === null ? "Loading…" : "status" in failure ? sentence(failure.message) : "The node does not respond.");
 
 /** The title of a view. It takes the focus after a navigation. @param {Child[]} children */
 export const heading = (...children) => h("h1", { tabIndex: -1 }, ...children);

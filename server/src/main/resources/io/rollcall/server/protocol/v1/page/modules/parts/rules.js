@@ -31,7 +31,7 @@ const ASKING = ["plain", "Asking the node…"];
  * @returns {[Tone, string]}
  */
 function describe(rule, { value, failure }, validFrom) {
-  if (failure) return ["warn", failure instanceof Refusal ? sentence(failure.message) : "The node does not answer."];
+  if (failure) return ["warn", failure instanceof Refusal ? sentence(failure.message) : "The node does not respond."];
   if (value === null) return ASKING;
   const { report, askedAt } = value;
   const isLast = report.lastOf.length > 0;

@@ -99,7 +99,7 @@ const atEachNode = ({ nodes, notAsked }, now) => card("nodes", "At each node", n
   ...nodes.map(({ node, known: isListed, story }) => /** @type {[Child, Child]} */ (
     [state(isListed ? "good" : "bad", printable(node)), foreign(withLocalTimes(story.join(" "), now))])),
   ...notAsked.map((node) => /** @type {[Child, Child]} */ (
-    [state("plain", printable(node)), quiet("It did not answer, or its release is too old.")])),
+    [state("plain", printable(node)), quiet("It did not respond, or its release is too old.")])),
 ]));
 
 /** @param {Story} story @param {Instance | undefined} instance @param {World} world */

@@ -39,7 +39,7 @@ function Disconnected({ world, failure }) {
   const others = otherNodes(world.cluster.value);
   return h("p", { id: "disconnected", class: `notice ${isOffline ? "bad" : "warn"}`, role: "alert" },
     h("span", null,
-      h("b", null, isOffline ? `${name} does not answer. ` : `${name} does not show its instances. `),
+      h("b", null, isOffline ? `${name} does not respond. ` : `${name} does not show its instances. `),
       !isOffline && `${printable(sentence(failure.message))} `,
       `The page has not changed since ${time(since, world.now)}, and keeps trying.`),
     others.length > 0 && h("span", { class: "links" }, "Try:", others));

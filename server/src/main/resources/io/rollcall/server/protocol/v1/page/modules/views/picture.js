@@ -42,7 +42,7 @@ export function picture(members, summaries) {
       h("title", null, printable(name)),
       h("rect", { x: -58, y: -24, width: 116, height: 48, rx: 8 }),
       h("text", { y: -3 }, printable(name.length > LONGEST_NAME ? `…${name.slice(1 - LONGEST_NAME)}` : name)),
-      h("text", { y: 14, class: "small" }, node ? `home of ${number(node.homes)}` : "never answered")));
+      h("text", { y: 14, class: "small" }, node ? `home of ${number(node.homes)}` : "never responded")));
   return h("figure", { id: "picture" },
     h("svg", { viewBox: `0 0 ${WIDTH} ${HEIGHT}`, role: "img", "aria-label": "Nodes and links" }, lines, boxes),
     members.length > 1 && h("figcaption", null,
