@@ -6,7 +6,6 @@ import io.rollcall.client.Freshness;
 import io.rollcall.client.RegistryChange;
 import io.rollcall.client.RegistryClient;
 import io.rollcall.client.ServerAddress;
-import io.rollcall.client.internal.http.HttpFailure;
 import io.rollcall.client.internal.settings.Distrust;
 import io.rollcall.client.internal.settings.LoginFiles;
 import io.rollcall.client.internal.settings.LookUpScope;
@@ -31,9 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Flow;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -70,12 +67,7 @@ final class RemoteLink implements ObservedTransport.Observer {
 
     private final RemoteNamespace namespace;
     private final UnreadPods unread;
-
-    /** Why each server failed last, by URL, until the remote is read again. */
-    private final Map<String, String> failures = new ConcurrentSkipListMap<>();
-
-    /** The transport's thread sets this flag before {@link #failed} gets the reply. */
-    private final AtomicBoolean hasExceededLimit = new AtomicBoolean();
+    private final RemoteFailures failures;
 
     private volatile @Nullable ObservedTransport transport;
 
@@ -90,17 +82,7 @@ final class RemoteLink implements ObservedTransport.Observer {
     private volatile boolean closed;
 
     private @Nullable Follower follower;
-    private @Nullable Long lostNanos;
-
-    /** Whether the last failure was a list that the heap cannot take. */
-    private boolean isTooLong;
-
     private boolean isFailureLogged;
-
-    /** The failed requests since the last reading, and the time of the first one. */
-    private int failedRequests;
-
-    private long failingSinceNanos;
 
     /**
      * @param keep how long the copy of an unreadable remote stays
@@ -123,19 +105,14 @@ final class RemoteLink implements ObservedTransport.Observer {
         this.environment = environment;
         this.loop = loop;
         this.copy = copy;
+        this.failures = new RemoteFailures(loop, this::readNanos);
     }
 
     void start(KubernetesPolls.Receiver pods) {
         RegistryTransport http =
-                access.transport(environment, loop, maxListBytes(), text -> note = text, pods, this::noteCause);
+                access.transport(environment, loop, maxListBytes(), text -> note = text, pods, failures::noteCause);
         transport = new ObservedTransport(environment.remoteTransport(http), loop, this);
         connect();
-    }
-
-    private void noteCause(HttpFailure failure) {
-        if (failure.cause() == HttpFailure.Cause.TOO_LARGE) {
-            hasExceededLimit.set(true);
-        }
     }
 
     private long maxListBytes() {
@@ -239,24 +216,13 @@ final class RemoteLink implements ObservedTransport.Observer {
 
     @Override
     public void failed(ServerAddress server, RegistryReply reply) {
-        if (!hasFailedSinceRead()) {
-            failedRequests = 0;
-            failingSinceNanos = loop.nanos();
-        }
-        failedRequests++;
-        lostNanos = loop.nanos();
-        isTooLong = hasExceededLimit.getAndSet(false);
-        failures.put(server.toString(), access.explain(server, reply));
-        if (isTooLong) {
-            failedRequests = 0;
-            failingSinceNanos = loop.nanos();
-        }
+        failures.add(server, access.explain(server, reply));
     }
 
     @Override
     public void listed(List<RegisteredInstance> all) {
         // Kubernetes forgets nothing in a restart, and gives the addresses of removed pods to other pods.
-        if (hasFailedSinceRead() && access.remote().kind() != Remote.Kind.KUBERNETES) {
+        if (failures.hasFailedSinceRead() && access.remote().kind() != Remote.Kind.KUBERNETES) {
             copy.retainIfRestarted(all);
         }
     }
@@ -274,10 +240,7 @@ final class RemoteLink implements ObservedTransport.Observer {
         if (!copy.apply(List.of(), List.of()) && client != null) {
             giveWay();
         }
-        if (!hasFailedSinceRead()) {
-            failures.clear();
-            isTooLong = false;
-        }
+        failures.clearIfRead();
         logChange(report());
     }
 
@@ -299,12 +262,12 @@ final class RemoteLink implements ObservedTransport.Observer {
 
     /** Whether the last request has succeeded. */
     boolean isReading() {
-        return readNanos() != null && !hasFailedSinceRead();
+        return readNanos() != null && !failures.hasFailedSinceRead();
     }
 
     /** Whether the first request has neither succeeded nor failed yet. */
     boolean isNew() {
-        return readNanos() == null && lostNanos == null;
+        return readNanos() == null && !failures.hasFailedSinceRead();
     }
 
     /**
@@ -312,19 +275,9 @@ final class RemoteLink implements ObservedTransport.Observer {
      * Kubernetes is an exception, because pod addresses are soon outdated.
      */
     boolean isCurrent() {
-        return isTooLong ? access.remote().kind() != Remote.Kind.KUBERNETES : readNanos() != null && !isLost();
-    }
-
-    /** One poll can fail at each server. */
-    private boolean isLost() {
-        return hasFailedSinceRead()
-                && failedRequests > access.servers().size()
-                && loop.nanos() - failingSinceNanos >= PATIENCE.toNanos();
-    }
-
-    private boolean hasFailedSinceRead() {
-        Long read = readNanos();
-        return lostNanos != null && (read == null || lostNanos - read >= 0);
+        return failures.isTooLong()
+                ? access.remote().kind() != Remote.Kind.KUBERNETES
+                : readNanos() != null && !failures.isLost(access.servers().size());
     }
 
     private static boolean isUnreadable(RegistryClient current) {
@@ -372,16 +325,17 @@ final class RemoteLink implements ObservedTransport.Observer {
         RegistryClient current = client;
         boolean isHidden = namespace.isOccupied();
         String failure = isHidden ? "a namespace with instances has its name; give the remote another one" : noRoom;
+        String causes = failures.causes();
         State state;
         if (failure != null) {
             state = isHidden || copy.shown() == 0 ? State.MISSING : State.STALE;
         } else if (current != null && !isUnreadable(current)) {
             state = current.isWatching() ? State.WATCHED : State.POLLED;
             failure = unread.failure();
-        } else if (current == null || failures.isEmpty()) {
+        } else if (current == null || causes.isEmpty()) {
             state = State.NEW;
         } else {
-            failure = String.join("; ", failures.values());
+            failure = causes;
             state = copy.age().isEmpty() ? State.MISSING : State.STALE;
         }
         Long read = Stream.of(readNanos(), copy.confirmedNanos())

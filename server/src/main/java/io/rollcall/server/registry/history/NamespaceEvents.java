@@ -47,7 +47,7 @@ final class NamespaceEvents {
         DECIDED;
 
         static Shelf of(List<InstanceEvent> events) {
-            EventType type = last(events).type();
+            EventType type = events.getLast().type();
             boolean isGone = type.isEnd() || type == EventType.HIDDEN;
             for (InstanceEvent event : events) {
                 if (event.type().isDecision()) {
@@ -82,7 +82,7 @@ final class NamespaceEvents {
     List<EventOf> gone() {
         List<EventOf> gone = new ArrayList<>();
         for (Shelf shelf : List.of(Shelf.GONE, Shelf.GONE_BY_DECISION)) {
-            shelf(shelf).forEach((key, events) -> gone.add(new EventOf(key, last(events))));
+            shelf(shelf).forEach((key, events) -> gone.add(new EventOf(key, events.getLast())));
         }
         return gone;
     }
@@ -113,7 +113,7 @@ final class NamespaceEvents {
 
     private void forgetGone(Shelf shelf, long before) {
         Collection<List<InstanceEvent>> oldestFirst = shelf(shelf).values();
-        while (!oldestFirst.isEmpty() && last(oldestFirst.iterator().next()).atMillis() < before) {
+        while (!oldestFirst.isEmpty() && oldestFirst.iterator().next().getLast().atMillis() < before) {
             forgetOldest(shelf);
         }
     }
@@ -164,9 +164,5 @@ final class NamespaceEvents {
 
     private Map<InstanceKey, List<InstanceEvent>> shelf(Shelf shelf) {
         return Objects.requireNonNull(shelves.get(shelf));
-    }
-
-    private static InstanceEvent last(List<InstanceEvent> events) {
-        return events.getLast();
     }
 }

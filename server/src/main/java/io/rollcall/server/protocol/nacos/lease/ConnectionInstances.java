@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import io.rollcall.client.model.Instance;
 import io.rollcall.client.model.InstanceKey;
 import io.rollcall.server.platform.network.ClientConnection;
-import io.rollcall.server.protocol.nacos.mapping.CopyMark;
 import io.rollcall.server.protocol.nacos.mapping.NacosInstance;
 import io.rollcall.server.protocol.nacos.naming.ClientKind;
 import io.rollcall.server.protocol.nacos.naming.NacosException;
@@ -59,9 +58,6 @@ public final class ConnectionInstances {
 
     private boolean isQuiet;
     private volatile boolean hasEnded;
-
-    /** @param tolerated the version of another registration that may stay; its own if there is none */
-    private record Owned(Instance versioned, Caller caller, long tolerated) {}
 
     ConnectionInstances(ConnectionLeases leases) {
         this.leases = leases;
@@ -119,17 +115,17 @@ public final class ConnectionInstances {
                 && leases.naming.renew(instance.key(), caller)) {
             return;
         }
-        leases.memory.take(bytes(instance));
+        leases.memory.take(Owned.bytes(instance));
         Owned owned;
         try {
             Instance versioned = leases.naming.registerVersion(instance, caller);
             owned = new Owned(versioned, caller, versioned.lastDirtyTimestamp());
         } catch (RuntimeException refused) {
-            leases.memory.giveBack(bytes(instance));
+            leases.memory.giveBack(Owned.bytes(instance));
             throw refused;
         }
         if (before != null) {
-            leases.memory.giveBack(bytes(before.versioned()));
+            leases.memory.giveBack(before.bytes());
         } else if (services.isEmpty()) {
             leases.holders.incrementAndGet();
         }
@@ -147,7 +143,7 @@ public final class ConnectionInstances {
     public boolean deregister(Service service, NacosInstance named, Caller caller) {
         Owned owned = hasEnded ? null : find(service, named);
         if (owned != null) {
-            cancel(owned.versioned().key(), caller);
+            cancel(owned.key(), caller);
             return true;
         }
         InstanceKey key = Naming.key(service, named);
@@ -183,7 +179,7 @@ public final class ConnectionInstances {
             if (owned == null) {
                 return;
             }
-            if (isCopy(owned) || !(isShared || leases.hasOtherOwner(key, this))) {
+            if (owned.isCopy() || !(isShared || leases.hasOtherOwner(key, this))) {
                 leases.naming.cancelVersion(owned.versioned(), caller);
                 drop(owned);
                 return;
@@ -207,14 +203,14 @@ public final class ConnectionInstances {
     }
 
     private void drop(Owned owned) {
-        InstanceKey key = owned.versioned().key();
+        InstanceKey key = owned.key();
         services.computeIfPresent(key.app(), (app, all) -> {
             all.remove(key);
             return all.isEmpty() ? null : all;
         });
         lost.remove(key);
         leases.unfollow(key, this);
-        leases.memory.giveBack(bytes(owned.versioned()));
+        leases.memory.giveBack(owned.bytes());
         if (services.isEmpty()) {
             leases.holders.decrementAndGet();
         }
@@ -225,8 +221,8 @@ public final class ConnectionInstances {
         contested.clear();
         if (!hasEnded) {
             forEach(owned -> {
-                if (!leases.naming.renew(owned.versioned().key(), owned.caller()) || isDisplaced(owned)) {
-                    lost.add(owned.versioned().key());
+                if (!leases.naming.renew(owned.key(), owned.caller()) || owned.isDisplaced(leases.naming)) {
+                    lost.add(owned.key());
                 }
             });
         }
@@ -237,8 +233,7 @@ public final class ConnectionInstances {
     public synchronized boolean needsNewToken() {
         for (Map<InstanceKey, Owned> service : services.values()) {
             for (Owned owned : service.values()) {
-                if (owned.caller().hasExpiredToken()
-                        && leases.naming.registry().registered(owned.versioned().key()) == null) {
+                if (owned.caller().hasExpiredToken() && leases.naming.registry().registered(owned.key()) == null) {
                     return true;
                 }
             }
@@ -266,10 +261,10 @@ public final class ConnectionInstances {
     /** Returns whether this connection keeps an instance that another one has given up. It then registers it again. */
     synchronized boolean takeOver(InstanceKey key) {
         Owned owned = hasEnded || (isQuiet && !isShared) ? null : owned(key);
-        if (owned == null || isCopy(owned)) {
+        if (owned == null || owned.isCopy()) {
             return false;
         }
-        if (isReplaced(owned) && lost.add(key)) {
+        if (owned.isReplaced(leases.naming) && lost.add(key)) {
             askForMessage.run();
         }
         return true;
@@ -283,7 +278,7 @@ public final class ConnectionInstances {
     /** Compares an instance with the registry after a change. */
     synchronized void changed(InstanceKey key) {
         Owned owned = hasEnded || lost.contains(key) ? null : owned(key);
-        if (owned == null || !isDisplaced(owned)) {
+        if (owned == null || !owned.isDisplaced(leases.naming)) {
             return;
         }
         if (!contested.contains(key)) {
@@ -294,22 +289,6 @@ public final class ConnectionInstances {
             long other = leases.naming.ephemeralVersion(key).orElse(0);
             requireNonNull(services.get(key.app())).put(key, new Owned(owned.versioned(), owned.caller(), other));
         }
-    }
-
-    private boolean isDisplaced(Owned owned) {
-        long own = owned.versioned().lastDirtyTimestamp();
-        long listed = leases.naming.ephemeralVersion(owned.versioned().key()).orElse(own);
-        return listed != own && listed != owned.tolerated() && (listed == 0 || !isCopy(owned));
-    }
-
-    private boolean isReplaced(Owned owned) {
-        long listed = leases.naming.ephemeralVersion(owned.versioned().key()).orElse(0);
-        return listed != 0 && listed != owned.versioned().lastDirtyTimestamp();
-    }
-
-    /** A copy from {@code rollcall export} gives way to any other registration of its address. */
-    private static boolean isCopy(Owned owned) {
-        return CopyMark.isIn(owned.versioned().metadata());
     }
 
     /**
@@ -323,9 +302,9 @@ public final class ConnectionInstances {
         }
         if (!lost.isEmpty() && !hasEnded) {
             forEach(owned -> {
-                if (lost.remove(owned.versioned().key())) {
-                    isShared |= isReplaced(owned);
-                    contested.add(owned.versioned().key());
+                if (lost.remove(owned.key())) {
+                    isShared |= owned.isReplaced(leases.naming);
+                    contested.add(owned.key());
                     register(owned.versioned().withLastDirtyTimestamp(0), owned.caller());
                 }
             });
@@ -358,7 +337,7 @@ public final class ConnectionInstances {
      * register at another node.
      */
     public synchronized void moved() {
-        forEach(owned -> leases.naming.registry().clientMoved(owned.versioned().key()));
+        forEach(owned -> leases.naming.registry().clientMoved(owned.key()));
         abandon();
     }
 
@@ -374,7 +353,7 @@ public final class ConnectionInstances {
 
     /** Lets the other workers register the instances again, so that {@link #removeAll} leaves no gap. */
     void handOverAll() {
-        all().forEach(owned -> leases.shared.handOver(owned.versioned().key(), true, others -> {}));
+        all().forEach(owned -> leases.shared.handOver(owned.key(), true, others -> {}));
     }
 
     /** Leaves the instances to their leases if a link has failed since the close: it may hide the next registration. */
@@ -382,19 +361,14 @@ public final class ConnectionInstances {
         boolean hasLostPeer =
                 !possibleNextNodes.isEmpty() && !leases.linkedPeers().containsAll(possibleNextNodes);
         for (Owned owned : all()) {
-            InstanceKey key = owned.versioned().key();
-            Caller last = owned.caller();
-            Caller ended = new Caller(
-                    last.origin(), last.identity(), last.address(), "a Nacos connection that ended", last.request());
+            InstanceKey key = owned.key();
             if (leases.handOver(key) > 0) {
                 continue;
             }
             if (hasLostPeer) {
                 leases.naming.registry().clientMoved(key);
             } else {
-                attempt(
-                        key,
-                        () -> leases.naming.disconnect(key, owned.versioned().lastDirtyTimestamp(), ended));
+                attempt(key, () -> leases.naming.disconnect(key, owned.version(), owned.endedCaller()));
             }
         }
         forget();
@@ -408,8 +382,8 @@ public final class ConnectionInstances {
 
     synchronized void forget() {
         forEach(owned -> {
-            leases.memory.giveBack(bytes(owned.versioned()));
-            leases.unfollow(owned.versioned().key(), this);
+            leases.memory.giveBack(owned.bytes());
+            leases.unfollow(owned.key(), this);
         });
         services.clear();
     }
@@ -417,7 +391,7 @@ public final class ConnectionInstances {
     private void forEach(Consumer<Owned> action) {
         for (Map<InstanceKey, Owned> service : services.values()) {
             for (Owned owned : service.values()) {
-                attempt(owned.versioned().key(), () -> action.accept(owned));
+                attempt(owned.key(), () -> action.accept(owned));
             }
         }
     }
@@ -433,14 +407,5 @@ public final class ConnectionInstances {
 
     private @Nullable Owned owned(InstanceKey key) {
         return services.getOrDefault(key.app(), Map.of()).get(key);
-    }
-
-    /** The approximate heap of an instance here, with two bytes for each character. */
-    private static long bytes(Instance instance) {
-        long bytes = 1_100 + 4L * (instance.app().length() + instance.id().length());
-        for (Map.Entry<String, String> pair : instance.metadata().entrySet()) {
-            bytes += 130 + 2L * (pair.getKey().length() + pair.getValue().length());
-        }
-        return bytes;
     }
 }
