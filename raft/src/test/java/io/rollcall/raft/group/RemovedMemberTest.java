@@ -146,8 +146,9 @@ class RemovedMemberTest {
         List.of("n0", "n2").forEach(stores::stop);
         RaftStore left = stores.get("n1");
 
-        await(() ->
-                left.status().why().equals("no leader is known: 2 of 3 members have to run, and n0, n2 do not respond"));
+        await(() -> left.status()
+                .why()
+                .equals("no leader is known: 2 of 3 members have to run, and n0, n2 do not respond"));
         assertThat(left.status().state()).isEqualTo(State.RUNNING);
         assertThat(propose(left, register("lost")))
                 .isInstanceOfSatisfying(

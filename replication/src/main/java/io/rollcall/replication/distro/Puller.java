@@ -119,7 +119,11 @@ final class Puller {
             }
             Cursor from = range.position();
             if (!range.advance(part.next())) {
-                log.warn("{} responded to a pull with a part that does not advance: {} after {}", peer, part.next(), from);
+                log.warn(
+                        "{} responded to a pull with a part that does not advance: {} after {}",
+                        peer,
+                        part.next(),
+                        from);
                 failed(range);
                 return;
             }

@@ -142,7 +142,13 @@ public record PeerStreams(
                 yield content == null
                         ? null
                         : new InstanceRecord(
-                                named.key(), named.version(), content, null, named.dot(), named.process(), named.hold());
+                                named.key(),
+                                named.version(),
+                                content,
+                                null,
+                                named.dot(),
+                                named.process(),
+                                named.hold());
             }
         };
     }

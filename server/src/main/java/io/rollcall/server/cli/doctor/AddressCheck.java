@@ -99,8 +99,8 @@ record AddressCheck(Config config) implements Check {
                 .toList();
         if (refusesPlain && !plain.isEmpty()) {
             found.add(Finding.problem(
-                    "peers calls nodes with http, and a node that has tls.key-file serves https only: "
-                            + entries(plain) + ".",
+                    "peers calls nodes with http, and a node that has tls.key-file serves https only: " + entries(plain)
+                            + ".",
                     withPeers(entry -> entry.replaceFirst("^http:", "https:"))));
         }
     }

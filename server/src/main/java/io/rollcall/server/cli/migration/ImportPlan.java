@@ -45,7 +45,8 @@ record ImportPlan(
             if (!Listing.isPersistent(instance)
                     && borrowed.contains(instance.key().app())) {
                 plan.left.put(
-                        instance.key(), "the target gets its application from a fallback, and a copy would hide later changes");
+                        instance.key(),
+                        "the target gets its application from a fallback, and a copy would hide later changes");
             } else {
                 plan.decide(instance, comparable.apply(instance), there.get(instance.key()), nowMillis);
             }

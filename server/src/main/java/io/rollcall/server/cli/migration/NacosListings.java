@@ -54,7 +54,8 @@ final class NacosListings implements Supplier<Listing> {
         try {
             return reader.read();
         } catch (ServerReader.RefusedException refused) {
-            throw new CommandFailedException(address + " responds with " + refused.status() + ". It " + refused.getMessage());
+            throw new CommandFailedException(
+                    address + " responds with " + refused.status() + ". It " + refused.getMessage());
         } catch (MalformedDocumentException broken) {
             throw new CommandFailedException(
                     "the response of " + address + " is not that of a Nacos server: " + broken.getMessage());

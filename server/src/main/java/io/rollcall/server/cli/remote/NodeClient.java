@@ -315,7 +315,8 @@ public record NodeClient(
     }
 
     private static CommandFailedException notRollcall(Object address, String what) {
-        return new CommandFailedException(address + " responds with " + what + ": is it a Rollcall node, and its URL right?");
+        return new CommandFailedException(
+                address + " responds with " + what + ": is it a Rollcall node, and its URL right?");
     }
 
     /** Asks for a document that a command can do without. Empty after 404 or without an answer, but a refusal throws. */

@@ -73,7 +73,8 @@ public final class NodeRules {
             case "DOWN" -> Optional.of(peer + " does not respond to " + self + failure(cluster, missing.what()));
             // The other nodes rightly do not call a node that has given up its name.
             case "ONE_WAY" ->
-                Optional.of(peer + " responds to " + self + ", but never calls it").filter(any -> !cluster.fenced());
+                Optional.of(peer + " responds to " + self + ", but never calls it")
+                        .filter(any -> !cluster.fenced());
             default ->
                 Optional.of("Node " + cluster.node() + " has no link to " + missing.what() + ": " + missing.why());
         };

@@ -261,7 +261,8 @@ class PersistentCopiesTest {
         pass(3);
 
         assertThat(stored).hasSize(249);
-        assertThat(export.status().problems()).containsExactly("db: 10.0.0.1:1: Nacos responds with 500. It says: \"no\"");
+        assertThat(export.status().problems())
+                .containsExactly("db: 10.0.0.1:1: Nacos responds with 500. It says: \"no\"");
     }
 
     @Test

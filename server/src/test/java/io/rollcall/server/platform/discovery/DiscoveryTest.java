@@ -147,7 +147,10 @@ class DiscoveryTest {
 
         assertThat(last()).isEqualTo(peers("http://10.0.0.1:8761"));
         assertThat(discovery.states().get(0).failure()).contains("nobody responds");
-        assertThat(log.linesWith("nobody responds")).singleElement().asString().contains("its last good response stands");
+        assertThat(log.linesWith("nobody responds"))
+                .singleElement()
+                .asString()
+                .contains("its last good response stands");
 
         dns.away = false;
         pass(600);

@@ -79,7 +79,8 @@ record LargeReplies(ReplySender sender, Request request, Response response) {
                 sender.send(
                         request,
                         response,
-                        Problem.overloaded("other large responses are under way").reply());
+                        Problem.overloaded("other large responses are under way")
+                                .reply());
             }
         };
         ResponseTimeout.start(

@@ -124,7 +124,8 @@ public final class NacosHttp {
             }
             if (answer.status() == 500) {
                 throw new ServerReader.RefusedException(
-                        500, "has rejected the credentials, as Nacos 3 does for a wrong password: check that, and its log");
+                        500,
+                        "has rejected the credentials, as Nacos 3 does for a wrong password: check that, and its log");
             }
             if (!NO_ROUTE.contains(answer.status())) {
                 throw refused(answer);

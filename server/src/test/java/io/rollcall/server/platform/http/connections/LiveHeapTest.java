@@ -112,7 +112,8 @@ class LiveHeapTest {
             client.send(HttpConnection.get(read.path));
             client.read(true).expect(200);
         }
-        // The node counts an answer only when the kernel takes no more of it, which is after the client has got the head.
+        // The node counts an answer only when the kernel takes no more of it, which is after the client has got the
+        // head.
         Eventually.until(() -> node.budget.used(Share.UNREAD_ANSWERS) > read.stalledBytes());
         assertThat(uncountedBytes(node)).as("while clients wait: %s", read).isLessThan(limit);
         abort(clients);
