@@ -35,7 +35,7 @@ final class MemoryNacos {
 
     private void requireAnswer() {
         if (isSilent) {
-            throw new CommandFailedException("no answer");
+            throw new CommandFailedException("no response");
         }
     }
 

@@ -39,7 +39,7 @@ public final class ScriptedDns implements Dns {
         asked.incrementAndGet();
         stalls.getOrDefault(name, CompletableFuture.completedFuture(null)).join();
         if (away) {
-            throw new IOException("nobody answers");
+            throw new IOException("nobody responds");
         }
         if (!known.containsKey(name)) {
             throw new IOException("there is no " + name);
