@@ -60,7 +60,8 @@ export async function send(path, options = {}) {
   const problem = await response.json().catch(() => null);
   const advice = ["NO_QUORUM", "IN_DOUBT"].includes(problem?.code)
     ? ". Persistent entries need a majority of the Raft members, which the view Cluster shows" : "";
-  throw new Refusal(response.status, (problem?.detail ?? `the node responds with ${response.status}`) + advice, problem);
+  const reason = problem?.detail ?? `the node responds with ${response.status}`;
+  throw new Refusal(response.status, reason + advice, problem);
 }
 
 /** Keeps the token of a login for this tab. @param {Response} response */

@@ -12,7 +12,8 @@ const ENDED = "Your session has expired, or your access was removed. Log in agai
 /** @param {unknown} failure */
 function explain(failure) {
   const hasCause = failure instanceof Refusal || failure instanceof SignInFailure;
-  return hasCause ? sentence(printable(failure.message)) : "The node does not respond. Try again, or open another node.";
+  if (hasCause) return sentence(printable(failure.message));
+  return "The node does not respond. Try again, or open another node.";
 }
 
 /** The URL may name a namespace of the previous account. The shell then finds one for this account. */
