@@ -140,8 +140,9 @@ class CausesBrowserTest extends HeadlessBrowserTest {
         try (LocalNode restarted = RestartedNodes.remembering(order, folder)) {
             open(restarted.url());
 
-            read("#applications", "0 of 1", "1 remembered");
+            read("#applications", "1 remembered");
             press("ORDERS");
+            read(".title", "1 up · 1 remembered");
             see("#instances .mark", "remembered: no heartbeat yet");
             see("#instances td.renewed", "not since the restart");
             press("o-1");

@@ -76,7 +76,8 @@ export function census(instances, marks) {
       return `${number(groups[name])} ${groupWords(name)}${author}`;
     });
   };
-  return { groups, notes };
+  // The nodes count these groups as up too.
+  return { groups, notes, up: groups.UP + groups.REMEMBERED + groups.UNCHECKED };
 }
 
 /**
@@ -96,7 +97,7 @@ export function healthOf(name, verdict, instances, marks, lost) {
     name, instances, notes,
     trouble: isTrouble(verdict) ? verdict : undefined,
     groups: counted.groups,
-    up: counted.groups.UP,
+    up: counted.up,
     total: instances.length,
     word: verdict ? capital(plain(verdict.verdict)) : instances.length > 0 ? "New" : "Not listed",
     tone: toneOf(verdict?.verdict ?? ""),

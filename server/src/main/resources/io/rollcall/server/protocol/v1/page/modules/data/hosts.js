@@ -28,6 +28,7 @@ export function hostOf(name, instances, unlisted, world) {
     && instances.every(({ hostNames }) => hostNames.some((other) => byHost.has(other))));
   const listed = census(instances, marks);
   const groups = { ...listed.groups };
+  const { up } = listed;
   const lost = unlisted.filter(({ status }) => status === null);
   const replaced = unlisted.filter(({ status }) => status !== null);
   // A fallback replaces an UP instance only if that instance is held, so count it as HELD.
@@ -39,7 +40,6 @@ export function hostOf(name, instances, unlisted, world) {
   const missing = away.map(({ app }) => verdicts.get(app))
     .some((judged) => isTrouble(judged) && judged?.verdict !== "STOPPED") ? away.length : 0;
   const flapping = marks.flapping.size && instances.filter((each) => marks.flapping.has(keyOf(each))).length;
-  const up = groups.UP + groups.REMEMBERED + groups.UNCHECKED;
   const silent = missing + groups.HELD + groups.SKIPPED;
   const down = groups.DOWN + groups.UNKNOWN;
   // Instances stop and start during maintenance.
