@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
             "An instance that still runs registers again, which ends its drain. The instances of a silent or dead"
                     + " node are hidden until it returns, which needs --all-namespaces if other namespaces are affected.",
             "If instances stay held, name their node with --at, repeat the command after one lease, or deregister"
-                    + " them. A node reports at most about 20,000 held instances to its peers."
+                    + " them."
         })
 public final class EvictCommand extends NodeCommand {
     private static final int SOME_REMAIN = 3;
@@ -156,14 +156,14 @@ public final class EvictCommand extends NodeCommand {
                     + (allNamespaces ? "a namespace that you operate." : "the namespace " + node.namespace() + "."));
             return;
         }
-        TextTable table = new TextTable("NAMESPACE", "APPLICATION", "LIVING", "HELD", "INSTANCES");
+        TextTable table = new TextTable("NAMESPACE", "APPLICATION", "HEALTHY", "HELD", "INSTANCES");
         preview.applications()
                 .forEach(app -> table.add(
                         app.namespace(),
                         app.name(),
                         Integer.toString(app.living()),
                         Integer.toString(app.held().size()),
-                        EvictionReport.some(app.held())));
+                        isDryRun ? Words.printable(String.join(", ", app.held())) : EvictionReport.some(app.held())));
         table.print(out);
     }
 

@@ -83,8 +83,8 @@ class EvictCommandTest {
 
             assertThat(run.out().lines())
                     .containsExactly(
-                            "NAMESPACE  APPLICATION  LIVING  HELD  INSTANCES",
-                            "public     SHOP         1       18    dead-a0, dead-a1, dead-a2 and 15 more",
+                            "NAMESPACE  APPLICATION  HEALTHY  HELD  INSTANCES",
+                            "public     SHOP         1        18    dead-a0, dead-a1, dead-a2 and 15 more",
                             "Removed 18 instances.");
             assertThat(run.err()).contains("instances stay held in other namespaces: dev; see --all-namespaces");
             assertThat(audit.linesWith("POST /api/v1/eviction"))
@@ -95,6 +95,15 @@ class EvictCommandTest {
         assertThat(listed("SHOP")).containsOnly(1);
         assertThat(listed(DEV_SHOP)).containsOnly(7);
         assertThat(run("ops", "evict").expect(0).out()).startsWith("No instance is held in the namespace public.");
+    }
+
+    @Test
+    void a_dry_run_names_each_instance() {
+        fleet.addDead("b", "SHOP", 6);
+        fleet.pass(30);
+
+        assertThat(run("ops", "evict --dry-run").expect(0).out())
+                .contains("dead-b0, dead-b1, dead-b2, dead-b3, dead-b4, dead-b5");
     }
 
     @Test
@@ -223,9 +232,9 @@ class EvictCommandTest {
 
         assertThat(refused.out().lines())
                 .containsExactly(
-                        "NAMESPACE  APPLICATION  LIVING  HELD  INSTANCES",
-                        "public     CART         1       0",
-                        "public     SHOP         2       1     dead-c0");
+                        "NAMESPACE  APPLICATION  HEALTHY  HELD  INSTANCES",
+                        "public     CART         1        0",
+                        "public     SHOP         2        1     dead-c0");
         assertThat(refused.err())
                 .contains("all healthy instances of CART in public are at a silent", "--take-last")
                 .doesNotContain("SHOP");
