@@ -27,7 +27,7 @@ public final class NodeGroup implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
-    private static final Pattern STANDSTILL = Pattern.compile("stood still for (\\d+) ms");
+    private static final Pattern STANDSTILL = Pattern.compile("(?:was paused|stood still) for (\\d+) ms");
 
     /** The connections between nodes. */
     public enum Links {

@@ -190,7 +190,7 @@ public final class Synchronizer {
         if (!replica.isSynced()) {
             puller.abandon();
             log.warn(
-                    "no peer sent its registry within {} s, so this node starts without it; check that these run and can be"
+                    "no peer sent its registry within {} s, so this node starts with only what it has saved; check that these run and can be"
                             + " reached: {}",
                     timeout.toSeconds(),
                     links.matching(PeerLink::isPeer).stream()

@@ -126,7 +126,7 @@ public final class WriteSender {
         }
         long now = loop.nanos();
         if (link.outbox.failed(now) > outboxAwayAfter.toNanos() && link.outbox.drop()) {
-            dropped(link, "it has taken nothing for " + outboxAwayAfter.toSeconds() + " s");
+            dropped(link, "it has accepted no writes for " + outboxAwayAfter.toSeconds() + " s");
         }
         loop.after(link.pause(now), () -> flush(link));
     }

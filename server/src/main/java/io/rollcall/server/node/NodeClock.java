@@ -57,7 +57,7 @@ final class NodeClock {
             if (!stoodStill.isZero()) {
                 log.atLevel(stoodStill.compareTo(HARMLESS_PAUSE) < 0 ? Level.DEBUG : Level.WARN)
                         .log(
-                                "this process stood still for {} ms, and extended all leases by that time. If this happens often,"
+                                "this process was paused for {} ms, and extended all leases by that time. If this happens often,"
                                         + " give it more memory (-Xmx) or CPU time",
                                 stoodStill.toMillis());
             }

@@ -98,10 +98,10 @@ class NodeClockTest {
             pausedNanos += Duration.ofMillis(1_500).toNanos();
             time.advance(Duration.ofSeconds(5));
 
-            assertThat(log.linesWith("stood still"))
+            assertThat(log.linesWith("was paused"))
                     .extracting(line -> line.substring(0, line.indexOf(',')))
                     .containsExactly(
-                            "DEBUG this process stood still for 14 ms", "WARN this process stood still for 1000 ms");
+                            "DEBUG this process was paused for 14 ms", "WARN this process was paused for 1000 ms");
         }
     }
 }

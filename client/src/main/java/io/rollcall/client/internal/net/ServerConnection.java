@@ -78,7 +78,7 @@ final class ServerConnection {
             hosts.demote(route.firstHost(), address, route.firstPort());
             if (failed instanceof SocketTimeoutException) {
                 throw new HttpTimeoutException(
-                        "it accepts the connection, but does not complete the TLS handshake in time: does its process hang?");
+                        "it accepts the connection, but does not complete the TLS handshake in time; its process may hang");
             }
             throw failed;
         }

@@ -220,7 +220,7 @@ public final class HomeHolds {
             if (logged.add(home)) {
                 state.count(ReplicationCounter.HOME_HELD);
                 log.warn(
-                        "{}. Instances that stay listed until {}, unless they renew at {} node: {}."
+                        "{}. Instances that stay listed until {}, unless they send a heartbeat to {} node: {}."
                                 + " If they are gone, rollcall evict --all-namespaces hides them at once",
                         reason(home),
                         until(home),

@@ -120,7 +120,7 @@ public final class ClusterCommand extends NodeCommand {
 
     private static String state(ClusterDocument.Node node, List<ClusterDocument.Peer> peers) {
         if (node.self()) {
-            return "the node that responds";
+            return "the node that you asked";
         }
         if (node.hidden() > 0) {
             return "silent, " + node.hidden() + " instances hidden";

@@ -22,7 +22,7 @@ record AddressCheck(Config config) implements Check {
         findNodesAmongEurekaServers(found);
         findRaftPorts(found);
         findPlainUrls(found);
-        return found.isEmpty() ? List.of(Finding.ok("No address stands at a wrong key.")) : found;
+        return found.isEmpty() ? List.of(Finding.ok("Each address suits its setting.")) : found;
     }
 
     private void findNodesAmongEurekaServers(List<Finding> found) {

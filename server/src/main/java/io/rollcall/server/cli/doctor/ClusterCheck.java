@@ -29,7 +29,7 @@ record ClusterCheck(List<RunningNode> nodes, List<AddressesDocument> addresses) 
         found.addAll(new CoverageCheck(nodes).run());
         found.addAll(AddressFindings.of(addresses));
         if (!nodes.isEmpty() && found.stream().noneMatch(Finding::isProblem)) {
-            found.add(Finding.ok("The nodes that were asked know of no problem: " + nodes.size() + "."));
+            found.add(Finding.ok("The nodes that were asked (" + nodes.size() + ") know of no problem."));
         }
         return List.copyOf(found);
     }

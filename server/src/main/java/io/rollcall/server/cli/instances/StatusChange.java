@@ -37,7 +37,7 @@ record StatusChange(NodeOptions at, JsonOption json) {
             return ", but it is held and seems dead. To see the cause: " + at.suggest("why", instance);
         }
         return now.status().equals(now.stated())
-                ? ", as it says itself."
+                ? ", which is the status that it reports."
                 : " without an override. To see the cause: " + at.suggest("why", instance);
     }
 

@@ -80,7 +80,7 @@ record Progress(
     static Progress waitingForStability(Duration stable, Duration left) {
         return new Progress(
                 State.WAITING,
-                "waiting for the same processes to stay ready for " + Words.time(stable),
+                "waiting for the instances to stay ready for " + Words.time(stable),
                 Wait.INSTANCES,
                 left,
                 List.of(),

@@ -58,7 +58,7 @@ public final class NamedPaths {
             if (Files.exists(Path.of(path)) || !Files.exists(beside)) {
                 return path;
             }
-            notes.accept(key.name() + ": the working directory has no " + path + ", so the node uses " + beside
+            notes.accept(key.name() + ": the working directory has no file '" + path + "', so the node uses " + beside
                     + ", beside its configuration");
             return beside.toString();
         });

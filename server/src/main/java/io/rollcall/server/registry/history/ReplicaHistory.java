@@ -210,7 +210,10 @@ public final class ReplicaHistory implements InstanceEventListener {
     }
 
     private static String move(InstanceRecord before, InstanceRecord now, @Nullable ReplicationCounter why) {
-        return "moved to node " + now.version().home().name() + ": " + reason(why, before, now);
+        String home = now.version().home().name();
+        return home.equals(before.version().home().name())
+                ? "returned to node " + home + " after that node's restart"
+                : "moved to node " + home + ": " + reason(why, before, now);
     }
 
     private static String reason(@Nullable ReplicationCounter why, InstanceRecord before, InstanceRecord now) {

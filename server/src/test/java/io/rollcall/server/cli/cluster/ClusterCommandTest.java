@@ -59,7 +59,7 @@ class ClusterCommandTest {
                             "One node: the setting 'peers' names no other.",
                             "",
                             "NODE  HOME OF      LAST CONTACT  STATE",
-                            "a     0 instances  now           the node that responds",
+                            "a     0 instances  now           the node that you asked",
                             "",
                             "Release " + Releases.CURRENT + ": a",
                             "",

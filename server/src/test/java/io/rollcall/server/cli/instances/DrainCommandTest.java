@@ -124,7 +124,8 @@ class DrainCommandTest {
             String[] undrain = out.strip().replaceFirst("(?s).*: rollcall ", "").split(" ", -1);
 
             assertThat(out).doesNotContain("hidden");
-            assertThat(CommandRun.of(undrain).expect(0).out().strip()).isEqualTo("DB d is up, as it says itself.");
+            assertThat(CommandRun.of(undrain).expect(0).out().strip())
+                    .isEqualTo("DB d is up, which is the status that it reports.");
         }
     }
 

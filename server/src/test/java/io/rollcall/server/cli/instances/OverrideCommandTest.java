@@ -35,7 +35,7 @@ class OverrideCommandTest {
                 .isEqualTo("SHOP " + ID
                         + " is out of service now. To undo this: rollcall override SHOP 'Bob'\\''s \"1\" %2F' none");
         assertThat(between).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
-        assertThat(removed.out().strip()).isEqualTo("SHOP " + ID + " is up, as it says itself.");
+        assertThat(removed.out().strip()).isEqualTo("SHOP " + ID + " is up, which is the status that it reports.");
         assertThat(status()).isEqualTo(InstanceStatus.UP);
     }
 
@@ -46,7 +46,7 @@ class OverrideCommandTest {
 
         CommandRun removed = CommandRun.at(node, "override", "shop", ID, "none");
 
-        assertThat(removed.out().strip()).isEqualTo("SHOP " + ID + " is down, as it says itself.");
+        assertThat(removed.out().strip()).isEqualTo("SHOP " + ID + " is down, which is the status that it reports.");
     }
 
     @Test

@@ -44,7 +44,7 @@ class NamedPathsTest {
                 Keys.ACCESS_FILE, RawValue.of("access", "file x"), folder.resolve("x"), notes::add);
 
         assertThat(notes)
-                .containsExactly("access.file: the working directory has no access, so the node uses " + access
+                .containsExactly("access.file: the working directory has no file 'access', so the node uses " + access
                         + ", beside its configuration");
     }
 

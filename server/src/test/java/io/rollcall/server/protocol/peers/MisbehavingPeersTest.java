@@ -162,7 +162,7 @@ class MisbehavingPeersTest {
 
             sender.time.pass(Duration.ofMillis(1));
 
-            Sender.assertFailed(Sender.await(reply), "no whole response within 2000 ms");
+            Sender.assertFailed(Sender.await(reply), "no complete response within 2000 ms");
         }
     }
 
@@ -178,7 +178,7 @@ class MisbehavingPeersTest {
 
             sender.time.pass(Duration.ofMillis(1));
 
-            Sender.assertFailed(Sender.await(reply), "no whole response within 2000 ms");
+            Sender.assertFailed(Sender.await(reply), "no complete response within 2000 ms");
         }
     }
 

@@ -105,6 +105,20 @@ class LastListTest {
     }
 
     @Test
+    void the_history_calls_the_first_request_after_a_restart_a_return() {
+        Instance shop = LocalNode.instance("SHOP", "a");
+        LocalNode first = start();
+        first.register(shop);
+        LocalNode restarted = restart(first);
+
+        restarted.register(shop);
+
+        assertThat(CommandRun.at(restarted, "why", "shop", "a").out())
+                .contains("returned to node steered after that node's restart")
+                .doesNotContain("moved to");
+    }
+
+    @Test
     void a_restart_keeps_instances_and_drains_in_every_namespace() {
         LocalNode first = start();
         Instance sent = LocalNode.instance("SHOP", "a").withMoreMetadata(Map.of("note", "größe"));

@@ -47,7 +47,7 @@ final class HandshakeFailures {
 
     String explain(@Nullable String message) {
         if (message == null || UNREADABLE_ALERT.matcher(message).find()) {
-            return "it gave up and named no reason. Either the handshake took too long for it, or it rejects the certificate"
+            return "the client gave up and named no reason. Either the handshake took too long for it, or it rejects the certificate"
                     + certificateHint();
         }
         if (message.startsWith(NO_KEY)) {
@@ -59,7 +59,7 @@ final class HandshakeFailures {
     }
 
     private String certificateHint() {
-        return ". The one of this node "
+        return ". This node's certificate "
                 + CertificateNames.of(own.get())
                 + ": does the client trust that CA, and use one of these names?";
     }

@@ -184,7 +184,7 @@ public final class PeerHttpClient {
                                 ? local("too many requests wait for this server")
                                 : new HttpFailure(
                                         HttpFailure.Cause.ANSWER_TIMEOUT,
-                                        "no whole response within " + timeout.toMillis() + " ms"));
+                                        "no complete response within " + timeout.toMillis() + " ms"));
             }
         }
 

@@ -31,7 +31,7 @@ class ClusterBrowserTest extends HeadlessBrowserTest {
         see("#nodes td.link", "Up", "Up", "Up");
         read("#nodes td.digest", "equal 3 s ago");
         see(".title .state", "Healthy");
-        read("#heap", "Registry", "Cached responds", "MiB");
+        read("#heap", "Registry", "Cached answers", "MiB");
 
         node.cluster = ClusterReports.broken();
         node.state.notReady(NotReadyReason.Cause.UNREACHABLE, "no peer has responded for 10 s");
