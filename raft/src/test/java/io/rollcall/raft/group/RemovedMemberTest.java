@@ -174,7 +174,7 @@ class RemovedMemberTest {
         RaftStore empty = stores.start("n0");
 
         String why = "no leader is known: 2 of 3 members have to run with their data, but n0 has none and n2 does not"
-                + " response";
+                + " respond";
         Eventually.asserted(() -> assertThat(stores.all())
                 .extracting(store -> store.status().why())
                 .containsExactly(why, why));

@@ -117,6 +117,8 @@ class PlainReadsTest {
         Eventually.until(() -> node.budget.used(Share.UNREAD_ANSWERS) == 0);
         node.budget.take(Share.UNREAD_ANSWERS, taken);
         assertThat(slowly(uncompressed).read(true).head()).startsWith("HTTP/1.1 200 ");
+        // The node counts the answer only when the kernel takes no more of it.
+        Eventually.until(() -> node.budget.used(Share.UNREAD_ANSWERS) > taken + (1 << 20));
         node.put("/eureka/apps/A/i-1/metadata?changed=true").expect(200);
 
         assertThat(slowly(uncompressed).read(true).head())
