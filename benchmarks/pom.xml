@@ -191,6 +191,7 @@
                       <mainClass>io.rollcall.benchmarks.Benchmarks</mainClass>
                       <manifestEntries>
                         <Multi-Release>true</Multi-Release>
+                        <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                       </manifestEntries>
                     </transformer>
                   </transformers>
