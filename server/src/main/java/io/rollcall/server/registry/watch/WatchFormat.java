@@ -68,7 +68,7 @@ enum WatchFormat {
     static final byte[] BYE = EurekaJson.utf8("event: bye\ndata: {\"why\":\"this node is stopping\"}\n\n");
 
     static final byte[] NO_ACCESS =
-            EurekaJson.utf8("event: bye\ndata: {\"why\":\"its credentials have expired or lost their rights\"}\n\n");
+            EurekaJson.utf8("event: bye\ndata: {\"why\":\"its credentials are no longer valid\"}\n\n");
 
     static byte[] standing(Standing standing) {
         return EurekaJson.utf8("event: standing\ndata: {\"standing\":\"" + standing + "\"}\n\n");

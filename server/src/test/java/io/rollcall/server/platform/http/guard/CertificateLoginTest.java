@@ -147,7 +147,7 @@ class CertificateLoginTest {
 
             assertThat(kept.ask(WHO.bytes()).expect(status).text()).contains(cause);
             assertThat(kept.rest()).isEmpty();
-            assertThat(events).asString(StandardCharsets.UTF_8).contains("its credentials have expired");
+            assertThat(events).asString(StandardCharsets.UTF_8).contains("its credentials are no longer valid");
             ask(tls, WHO).expect(status);
         }
     }
