@@ -33,19 +33,30 @@ public interface Environment extends AutoCloseable {
      * @param stalledClient a client that reads nothing of its answer for this time, in whole seconds, is disconnected
      * @param threadWait time that a streamed answer waits for a thread, and a stopping node for the end of its watches
      * @param fastLane false to let the resources answer every request
+     * @param preload false to set up Jersey only when a request needs it, which is most of a node's start in a test
      */
     record HttpTuning(
-            Duration firstByte, Duration idle, Duration stalledClient, Duration threadWait, boolean fastLane) {
+            Duration firstByte,
+            Duration idle,
+            Duration stalledClient,
+            Duration threadWait,
+            boolean fastLane,
+            boolean preload) {
         /**
          * Load balancers and browsers open connections a little before they need them. Clients keep their connection
          * for the 30 s between two renewals. Below about 25 KB/s, the operating system sends to a client in steps that
          * are more than 15 s apart. Eureka's clients give up after 8 s.
          */
         public static final HttpTuning DEFAULT = new HttpTuning(
-                Duration.ofSeconds(10), Duration.ofSeconds(75), Duration.ofSeconds(15), Duration.ofSeconds(5), true);
+                Duration.ofSeconds(10),
+                Duration.ofSeconds(75),
+                Duration.ofSeconds(15),
+                Duration.ofSeconds(5),
+                true,
+                true);
 
         public HttpTuning withFastLane(boolean isOn) {
-            return new HttpTuning(firstByte, idle, stalledClient, threadWait, isOn);
+            return new HttpTuning(firstByte, idle, stalledClient, threadWait, isOn, preload);
         }
     }
 

@@ -66,7 +66,7 @@ public class LocalNode implements HttpTarget, AutoCloseable {
     private static final Duration NEVER = Duration.ofMinutes(5);
 
     /** Real limits of the HTTP port that no test reaches. */
-    public static final HttpTuning PATIENT = new HttpTuning(NEVER, NEVER, NEVER, NEVER, true);
+    public static final HttpTuning PATIENT = new HttpTuning(NEVER, NEVER, NEVER, NEVER, true, false);
 
     private static final Map<String, String> DEFAULTS =
             Map.of("port", "0", "shutdown.grace", "0ms", "limits.body-time", "5m");

@@ -96,6 +96,9 @@ public final class HttpServer implements AutoCloseable {
         AsyncResponses later = new AsyncResponses(
                 workers.executor(WorkerPool.RESPONSES), config.get(Keys.LIMIT_QUEUE), times.refusals);
         JerseyHandler jersey = new JerseyHandler(resources(endpoints), later, sender);
+        if (tuning.preload()) {
+            jersey.load();
+        }
         routes = new RouteReader(config, jersey, endpoints, tuning.fastLane(), times).table();
         dispatcher = new RequestDispatcher(shared, routes, jersey, sender, later, System::nanoTime);
         listener = new NetworkListener("rollcall", host, port);

@@ -101,7 +101,6 @@ final class RequestDispatcher extends HttpHandler {
 
     @Override
     public void start() {
-        jersey.start();
         running.set(true);
     }
 

@@ -157,7 +157,7 @@ class GrpcTransportTest {
     @ValueSource(strings = {"answer", "push"})
     void a_client_that_takes_nothing_is_disconnected(String unread) throws IOException {
         Duration never = LocalNode.PATIENT.idle();
-        HttpTuning tuning = new HttpTuning(never, never, Duration.ofSeconds(1), never, true);
+        HttpTuning tuning = new HttpTuning(never, never, Duration.ofSeconds(1), never, true, true);
         try (NacosNode node = new NacosNode(LocalNode.with("nacos.port=0").tuning(tuning));
                 RawCalls client = new RawCalls(node.port(), 1_000)) {
             client.setUp();

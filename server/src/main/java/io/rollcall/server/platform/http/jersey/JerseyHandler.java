@@ -38,33 +38,46 @@ public final class JerseyHandler implements Container, RouteHandler {
 
     private static final URI BASE = URI.create(HERE + "/");
 
-    private final ApplicationHandler resources;
+    private final ResourceConfig configuration;
     private final AsyncResponses later;
     private final ReplySender sender;
 
+    /** Null until its first use. Only a thread with the lock of this sets it. */
+    private volatile @Nullable ApplicationHandler application;
+
     public JerseyHandler(ResourceConfig resources, AsyncResponses later, ReplySender sender) {
+        // The lowest priority runs last, so this filter also sees a body that another one has added.
+        configuration = resources.register(new LargeBodies(), 1);
         this.later = later;
         this.sender = sender;
-        // The lowest priority runs last, so this filter also sees a body that another one has added.
-        this.resources = new ApplicationHandler(resources.register(new LargeBodies(), 1), new AbstractBinder() {
-            @Override
-            protected void configure() {
-                bind(later).to(ResourceMethodInvocationHandlerProvider.class);
-                bind(new RequestParameter()).to(ValueParamProvider.class);
-            }
-        });
     }
 
-    public void start() {
-        resources.onStartup(this);
+    /** Sets up Jersey, unless that is done. In a new JVM, this can take a second. */
+    public synchronized ApplicationHandler load() {
+        ApplicationHandler loaded = application;
+        if (loaded == null) {
+            loaded = new ApplicationHandler(configuration, new AbstractBinder() {
+                @Override
+                protected void configure() {
+                    bind(later).to(ResourceMethodInvocationHandlerProvider.class);
+                    bind(new RequestParameter()).to(ValueParamProvider.class);
+                }
+            });
+            application = loaded;
+            loaded.onStartup(this);
+        }
+        return loaded;
     }
 
-    public void end() {
-        resources.onShutdown(this);
+    public synchronized void end() {
+        if (application != null) {
+            application.onShutdown(this);
+        }
     }
 
     @Override
     public @Nullable Reply answer(Request request, Response response, byte[] body) {
+        ApplicationHandler resources = getApplicationHandler();
         ContainerRequest asked = new ContainerRequest(
                 BASE,
                 uri(request),
@@ -89,12 +102,13 @@ public final class JerseyHandler implements Container, RouteHandler {
 
     @Override
     public ResourceConfig getConfiguration() {
-        return resources.getConfiguration();
+        return getApplicationHandler().getConfiguration();
     }
 
     @Override
     public ApplicationHandler getApplicationHandler() {
-        return resources;
+        ApplicationHandler loaded = application;
+        return loaded == null ? load() : loaded;
     }
 
     @Override

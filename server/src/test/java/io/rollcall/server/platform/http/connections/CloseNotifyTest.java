@@ -115,7 +115,7 @@ class CloseNotifyTest {
     @Tag("system")
     void close_notify_ends_a_connection_that_was_idle_for_too_long() throws Exception {
         Duration never = LocalNode.PATIENT.idle();
-        try (LocalNode node = setup().tuning(new HttpTuning(never, Duration.ofSeconds(1), never, never, true))
+        try (LocalNode node = setup().tuning(new HttpTuning(never, Duration.ofSeconds(1), never, never, true, true))
                         .start();
                 HttpConnection connection = connect(node)) {
             connection.ask(HttpConnection.get("/health/live")).expect(200);

@@ -71,7 +71,7 @@ class LiveHeapTest {
                         "proxies.restart-grace=0s",
                         "cache-mib=256")
                 .heap(1L << 30)
-                .tuning(new HttpTuning(patient, patient, patient, patient, true))
+                .tuning(new HttpTuning(patient, patient, patient, patient, true, true))
                 .start()) {
             String nacos = "/nacos/v1/ns/instance/list?serviceName=large";
             // Eureka's answer is in pieces, that of Nacos is one array, and that of the catalog is streamed.

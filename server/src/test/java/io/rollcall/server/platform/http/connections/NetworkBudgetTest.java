@@ -79,7 +79,7 @@ class NetworkBudgetTest {
         Duration patient = Duration.ofMinutes(5);
         node = LocalNode.with(all.toArray(String[]::new))
                 .heap(heapMib * MIB)
-                .tuning(new HttpTuning(patient, patient, stalledClient, HttpTuning.DEFAULT.threadWait(), true))
+                .tuning(new HttpTuning(patient, patient, stalledClient, HttpTuning.DEFAULT.threadWait(), true, true))
                 .start();
         node.register("SMALL", "s-1");
     }

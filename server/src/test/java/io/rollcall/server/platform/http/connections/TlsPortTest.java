@@ -295,7 +295,7 @@ class TlsPortTest {
     void half_a_handshake_is_cut_in_time_even_if_a_byte_arrives_now_and_then() throws Exception {
         Duration firstByte = Duration.ofMillis(500);
         Duration never = LocalNode.PATIENT.idle();
-        HttpTuning tuning = new HttpTuning(firstByte, never, never, never, true);
+        HttpTuning tuning = new HttpTuning(firstByte, never, never, never, true, true);
         long begin = System.nanoTime();
         try (LocalNode strict = setup(identity, true).tuning(tuning).start();
                 HttpConnection half = new HttpConnection(strict.port());
