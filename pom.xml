@@ -114,8 +114,9 @@
     <nullaway.version>0.14.4</nullaway.version>
     <palantir.version>2.103.0</palantir.version>
 
-    <!-- Tests end too soon to gain from the optimizing compiler, or from a heap that grows step by step. -->
-    <test.jvm.speed>-Xms1g -Xmx1g -Xmn384m -XX:MetaspaceSize=192m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m</test.jvm.speed>
+    <!-- Tests end too soon to gain from the optimizing compiler, or from a heap that grows step by step. In a large young
+         generation, most nodes end before a collection copies them. The JVM would warn if the kernel has no huge pages. -->
+    <test.jvm.speed>-Xms1536m -Xmx1536m -Xmn896m -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:MetaspaceSize=192m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m</test.jvm.speed>
     <!-- The default of 10,000 iterations costs a tenth of a second for each key store that a test writes. -->
     <test.jvm.keys>-Dkeystore.pkcs12.keyPbeIterationCount=1 -Dkeystore.pkcs12.certPbeIterationCount=1 -Dkeystore.pkcs12.macIterationCount=1</test.jvm.keys>
     <!-- The last two flags keep the JVM from warning of Netty. Java 17, on which CI also tests the client, ignores one. -->

@@ -11,8 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +26,7 @@ class ManualTest {
     private static final Pattern LINK = Pattern.compile("\\]\\((?![a-z]+:)([^)\\s]+)\\)");
     private static final Pattern PAGE_IN_CODE = Pattern.compile("(?<![\\w/])(docs/[\\w/-]+\\.md(?:#[\\w-]+)?)");
     private static final Pattern CLASS_NAME = Pattern.compile("`((?:[A-Z][a-z0-9]+){2,}(?:IT)?)[`.]");
+    private static final Pattern CAPITALIZED = Pattern.compile("([A-Z](?<!\\w.)\\w+)");
 
     /** The beginning of a test method, as {@code -Dtest} takes it. */
     private static final Pattern TEST_NAME = Pattern.compile("`(\\w+#\\w+)\\*`");
@@ -65,10 +68,12 @@ class ManualTest {
             }
         });
 
+        Set<String> namesInCode =
+                code.values().stream().flatMap(text -> find(CAPITALIZED, text)).collect(Collectors.toSet());
         List<String> faults = new ArrayList<>();
         pages.forEach((page, text) -> Stream.of(
                         find(LINK, text).filter(link -> !exists(link, page, pages)),
-                        find(CLASS_NAME, text).filter(name -> !isInCode(name, code)),
+                        find(CLASS_NAME, text).filter(name -> !namesInCode.contains(name)),
                         find(TEST_NAME, text).filter(name -> !isTest(name, code)))
                 .flatMap(missing -> missing)
                 .forEach(missing -> faults.add(page.getFileName() + ": " + missing)));
@@ -78,12 +83,6 @@ class ManualTest {
                 .filter(link -> !exists(link, root.resolve("README.md"), pages))
                 .forEach(missing -> faults.add(file.getFileName() + ": " + missing)));
         return faults;
-    }
-
-    private static boolean isInCode(String name, Map<Path, String> code) {
-        Pattern word = Pattern.compile("\\b" + name + "\\b");
-        return code.values().stream()
-                .anyMatch(text -> text.contains(name) && word.matcher(text).find());
     }
 
     private static boolean isTest(String name, Map<Path, String> code) {

@@ -49,6 +49,10 @@ class AllReadersTest {
     /** The seeds 0 to 2 together meet each fault once, as do 3 to 5, and so on. */
     private static final int SEEDS_FOR_ALL_FAULTS = 3;
 
+    /** The only fault of a run that names no seed, because the faults of a whole seed take 25 s. */
+    private static final String QUICK_FAULT = "KILL";
+
+    private static final String ALL_SDKS = "JAVA,GO,PYTHON";
     private static final int SYSTEM_SEEDS = 22;
     private static final int JOINED_SEEDS = 3;
     private static final int PRINTED_EVENTS = 60;
@@ -59,10 +63,6 @@ class AllReadersTest {
     }
 
     private static List<ClusterFault> faults(long seed) {
-        String given = System.getProperty("faults");
-        if (given != null) {
-            return parse(given);
-        }
         List<ClusterFault> all = Arrays.asList(ClusterFault.values());
         Collections.shuffle(all, new Random(new SplittableRandom(seed / SEEDS_FOR_ALL_FAULTS).nextLong()));
         return IntStream.range(0, all.size())
@@ -74,18 +74,20 @@ class AllReadersTest {
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void each_reader_gets_a_true_list_through_each_fault(long seed, @TempDir Path folder) {
-        run(seed, faults(seed), System.getProperty("sdks", "JAVA,GO,PYTHON"), folder);
+        boolean isSearch = Long.getLong("seed") != null || Long.getLong("seeds") != null;
+        String given = System.getProperty("faults", isSearch ? null : QUICK_FAULT);
+        run(seed, given == null ? faults(seed) : parse(given), System.getProperty("sdks", ALL_SDKS), folder);
     }
 
-    static LongStream seedsOfOtherFaults() {
-        return LongStream.range(1, SEEDS_FOR_ALL_FAULTS);
+    static LongStream seedsOfAllFaults() {
+        return LongStream.range(0, SEEDS_FOR_ALL_FAULTS);
     }
 
     @Tag("system")
     @ParameterizedTest(name = "seed {0}")
-    @MethodSource("seedsOfOtherFaults")
-    void each_reader_gets_a_true_list_through_the_other_faults(long seed, @TempDir Path folder) {
-        each_reader_gets_a_true_list_through_each_fault(seed, folder);
+    @MethodSource("seedsOfAllFaults")
+    void each_reader_gets_a_true_list_through_all_faults(long seed, @TempDir Path folder) {
+        run(seed, faults(seed), ALL_SDKS, folder);
     }
 
     /** Each run ends with the fault that once failed. The faults are named, so that a new fault changes no run. */
@@ -126,7 +128,7 @@ class AllReadersTest {
             })
     void each_reader_gets_a_true_list_in_a_run_with_all_sdks_that_once_failed(
             long seed, String faults, @TempDir Path folder) {
-        run(seed, parse(faults), "JAVA,GO,PYTHON", folder);
+        run(seed, parse(faults), ALL_SDKS, folder);
     }
 
     private static List<ClusterFault> parse(String faults) {

@@ -45,6 +45,7 @@ class SyncedFileTest {
         }
         assertThat(file).hasContent(text);
         return RecordingFile.readAllEvents(events).stream()
+                .filter(event -> event.hasField("path"))
                 .sorted(Comparator.comparing(RecordedEvent::getStartTime))
                 .map(event -> Path.of(String.valueOf(event.getString("path"))))
                 .filter(path -> path.startsWith(folder))
