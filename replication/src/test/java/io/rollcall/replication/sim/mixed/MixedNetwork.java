@@ -84,8 +84,10 @@ final class MixedNetwork {
             trace.line(() -> "lost     " + from + " -> " + to + " " + batch);
             return;
         }
+        int starts = to.starts();
         kernel.after(delay(), to.host(), () -> {
-            if (!to.isUp()) {
+            // A request that waits at a paused process ends with that process.
+            if (!to.isUp() || to.starts() != starts) {
                 kernel.after(delay(), from.host(), () -> once.accept(new EurekaReply.Unreachable("refused")));
                 return;
             }

@@ -221,7 +221,15 @@ final class MixedScenario {
             case 5 -> cutOurs();
             case 6 -> crash(one);
             case 7, 8 -> restartSomething();
-            default -> chance.oneOf(ours).machine().standStill(Duration.ofSeconds(chance.below(40)));
+            default -> pause(chance.oneOf(ours), Duration.ofSeconds(chance.below(40)));
+        }
+    }
+
+    /** A second pause could end earlier than the first, and the node would serve clients while older requests still wait. */
+    private void pause(RollcallSite node, Duration time) {
+        if (!node.machine().isStandingStill()) {
+            trace.line(() -> node + " is paused for " + time.toSeconds() + " s");
+            node.machine().standStill(time);
         }
     }
 

@@ -35,6 +35,7 @@ final class RollcallSite implements Site {
     private final PeerAddress address;
     private final Set<PeerAddress> old;
     private final Chance chance;
+    private int starts;
 
     RollcallSite(Machine machine, Cluster cluster, MixedNetwork network, Set<PeerAddress> old, Chance chance) {
         this.machine = machine;
@@ -46,6 +47,7 @@ final class RollcallSite implements Site {
     }
 
     void start() {
+        starts++;
         NodeLife life = machine.start(cluster);
         EurekaPeers peers = new EurekaPeers(
                 life.replica(), network.transport(this), life.loop(), chance.forkSource(), EurekaPeerSettings.DEFAULT);
@@ -64,6 +66,11 @@ final class RollcallSite implements Site {
     @Override
     public boolean isUp() {
         return machine.life() != null;
+    }
+
+    @Override
+    public int starts() {
+        return starts;
     }
 
     @Override

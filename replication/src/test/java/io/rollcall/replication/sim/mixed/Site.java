@@ -22,6 +22,11 @@ interface Site {
 
     boolean isUp();
 
+    /** How often the server has started. Only a server that can be paused needs to count. */
+    default int starts() {
+        return 0;
+    }
+
     int register(RegisteredInstance incoming);
 
     int renew(InstanceKey key, OptionalLong dirty);
