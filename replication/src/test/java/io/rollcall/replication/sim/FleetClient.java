@@ -10,6 +10,7 @@ import io.rollcall.client.settings.Settings;
 import io.rollcall.replication.record.InstanceRecord;
 import io.rollcall.replication.replica.Replica;
 import io.rollcall.replication.replica.request.RequestOutcome;
+import io.rollcall.replication.replica.state.LiveInstance;
 import io.rollcall.replication.replica.state.ReplicaSettings;
 import io.rollcall.replication.replica.state.RequestOrigin;
 import java.time.Duration;
@@ -58,6 +59,9 @@ public final class FleetClient {
     private @Nullable NodeLife toldBy;
     /** In lease time of the machine that answered, see {@link Machine#leaseNanos}. */
     private long toldAt;
+
+    /** Whether that node confirmed a renewal of an outdated remembered record, and postponed its 404. */
+    private boolean isToldTooEarly;
 
     private long heardAt = Long.MIN_VALUE / 2;
 
@@ -237,6 +241,7 @@ public final class FleetClient {
             if (life == null) {
                 continue;
             }
+            boolean isOutdated = remembersOlderRegistration(life);
             RequestOutcome outcome = handle(life.replica(), request);
             trace.line(() -> key.id() + " " + what + " at " + life + ": " + outcome);
             boolean known = outcome instanceof RequestOutcome.Done
@@ -245,6 +250,7 @@ public final class FleetClient {
                 machine = each;
                 if (outcome instanceof RequestOutcome.Done) {
                     toldBy = life;
+                    isToldTooEarly = isOutdated && what.equals("renew");
                     used.add(life);
                     toldAt = each.leaseNanos();
                 }
@@ -252,6 +258,16 @@ public final class FleetClient {
             }
         }
         return null;
+    }
+
+    /** A node that is starting has the records of its last list before it shows them. */
+    private boolean remembersOlderRegistration(NodeLife life) {
+        LiveInstance shown = life.replica().get(key);
+        InstanceRecord stored = life.record(key);
+        return (shown == null || shown.isRemembered())
+                && stored != null
+                && stored.isLive()
+                && stored.requireEncoded().lastDirtyTimestamp() < dirty;
     }
 
     private RequestOutcome handle(Replica replica, Function<Replica, RequestOutcome> request) {
@@ -339,12 +355,12 @@ public final class FleetClient {
     /**
      * Whether {@code life} must show the instance: it was the last node to confirm a request, and the lease has not
      * expired. After a cancel, a client whose clock is too far ahead is an exception: it cannot return before its next
-     * renewal.
+     * renewal. Neither can a client whose node remembers only the cancelled registration.
      */
     public boolean isOwedBy(NodeLife life) {
         return toldBy == life
                 && life.machine().leaseNanos() - toldAt < LEASE.toNanos()
-                && !(everCancelled && (nature.clockAheadMillis > 100_000 || !tellsNewest()));
+                && !(everCancelled && (nature.clockAheadMillis > 100_000 || !tellsNewest() || isToldTooEarly));
     }
 
     @Override

@@ -88,6 +88,13 @@ class SimulatorTest {
         assertThat(run(9_501_123, 1).runs()).isOne();
     }
 
+    /** A node answers a renewal from an outdated last list, and then learns of a cancel of that older registration. */
+    @Test
+    @Tag("system")
+    void an_instance_returns_after_the_cancel_of_its_remembered_registration() {
+        assertThat(run(1_032_202_919, 1).runs()).isOne();
+    }
+
     @Test
     void one_seed_gives_one_run() {
         for (long seed = 1; seed <= Repetitions.of(1); seed++) {
