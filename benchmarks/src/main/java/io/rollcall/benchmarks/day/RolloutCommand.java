@@ -55,6 +55,8 @@ public final class RolloutCommand {
             System.err.println(side + ": the clients arrive for " + settings.arrival() + " s");
             traffic.start(Duration.ofSeconds(settings.arrival()));
             Pace.pause(Duration.ofSeconds(settings.arrival()));
+            // If a registration arrives while Eureka renders its list, Eureka can cache the old list for 180 s.
+            traffic.awaitArrival();
             cluster.awaitListed(settings.clients());
             if (settings.age() == RolloutSettings.Age.OLD) {
                 Pace.pause(Run.longestInDelta(settings.retention()));

@@ -7,6 +7,7 @@ import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.rollcall.benchmarks.Fleet;
+import io.rollcall.benchmarks.Pace;
 import io.rollcall.benchmarks.Server;
 import io.rollcall.benchmarks.load.LoadRequest;
 import io.rollcall.benchmarks.tls.ClientContexts;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +59,9 @@ final class Traffic implements AutoCloseable {
     private final LoadRequest full;
     private final List<Client> clients = new ArrayList<>();
 
+    /** The clients whose first registration has succeeded or failed. Any thread may read it. */
+    private final AtomicInteger arrived = new AtomicInteger();
+
     /**
      * What a client reads after each renewal. Before the measurement, a small answer takes the place of the delta, which
      * contains the whole fleet. Otherwise these large answers would decide which heap a server needs.
@@ -92,6 +97,15 @@ final class Traffic implements AutoCloseable {
                 after(arrival, () -> repeat(each, caller("127.0.0.1", each.node(), NO_TIMEOUT)));
             }
         });
+    }
+
+    /** Waits for the last first registrations, after the time of the arrival has passed. */
+    void awaitArrival() throws IOException {
+        Pace.await(
+                "all clients to register",
+                timeout.multipliedBy(2),
+                Duration.ofMillis(50),
+                () -> arrived.get() == fleet.size());
     }
 
     private void acceptCrashChecks() {
@@ -230,7 +244,7 @@ final class Traffic implements AutoCloseable {
         }
 
         void start() {
-            running = register();
+            running = register().thenRun(arrived::incrementAndGet);
         }
 
         private CompletableFuture<Boolean> register() {
