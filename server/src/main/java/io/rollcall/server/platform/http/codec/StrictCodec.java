@@ -54,6 +54,10 @@ public final class StrictCodec extends HttpServerFilter implements AddOn {
     private static final Attribute<Boolean> STAYS_OPEN =
             Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("rollcall.stays-open");
 
+    /** Grizzly 5 never clears this attribute, so an idle connection would keep the 8 KB of its last request. */
+    private static final Attribute<HttpContext> LAST_REQUEST =
+            Grizzly.DEFAULT_ATTRIBUTE_BUILDER.createAttribute("HttpServerFilter.DispatchedContext");
+
     /** Received bytes that the fixed cost of a connection covers, so that renewals take no lock of the budget. */
     private static final int USUAL_HEAD_BYTES = 1_536;
 
@@ -214,6 +218,7 @@ public final class StrictCodec extends HttpServerFilter implements AddOn {
         if (event.type().equals(RESPONSE_COMPLETE_EVENT.type())) {
             ConnectionMemory memory = ConnectionMemory.of(context.getConnection());
             memory.endRequest();
+            LAST_REQUEST.remove(context.getConnection());
             if (memory.isAnonymous()
                     && context.getConnection().isOpen()
                     && provesLogin.test(HttpContext.get(context).getRequest())) {

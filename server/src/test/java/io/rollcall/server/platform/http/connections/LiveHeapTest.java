@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compares the live heap with the heap budget's own count, while clients abandon large answers. */
+/** Compares the live heap with the heap budget's own count. */
 @Tag("system")
 class LiveHeapTest {
 
@@ -99,6 +99,33 @@ class LiveHeapTest {
                     storm(node, read, limit);
                 }
             }
+        }
+    }
+
+    /** Grizzly's objects for one request take about 8 KB. */
+    @Test
+    void an_idle_connection_keeps_nothing_of_its_last_request() throws Exception {
+        int connections = 400;
+        byte[] renewal = HttpConnection.put("/eureka/apps/SHOP/shop-1");
+        byte[] request = HttpConnection.get("/api/v1/namespaces");
+        List<HttpConnection> clients = new ArrayList<>();
+        try (LocalNode node = LocalNode.with().start()) {
+            node.register(Instance.of("SHOP", "shop-1", "host", "10.0.0.1", new Port(8_000, true)));
+            for (int i = 0; i < connections; i++) {
+                clients.add(new HttpConnection(node.port()));
+                // The client allocates its buffer now. The fast lane handles this request, but not the other one.
+                clients.getLast().ask(renewal).expect(200);
+                // These requests load classes, start threads and fill Grizzly's pools.
+                clients.getFirst().ask(request).expect(200);
+            }
+            long before = uncountedBytes(node);
+
+            for (HttpConnection client : clients) {
+                client.ask(request).expect(200);
+            }
+
+            assertThat((uncountedBytes(node) - before) / connections).isLessThan(2_000);
+            abort(clients);
         }
     }
 
