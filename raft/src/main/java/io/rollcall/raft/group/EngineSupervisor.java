@@ -74,7 +74,7 @@ public final class EngineSupervisor implements EntryMachine.Listener, AutoClosea
     public final DiskWatch disk;
     private final DiskCheck diskCheck;
     public final Snapshotter snapshotter;
-    public final Reconnector reconnector = new Reconnector();
+    public final Reconnector reconnector;
     private final CommitBroadcast commitBroadcast;
     private final GroupJoiner joiner;
     private final LeaderWatch leaderWatch;
@@ -117,6 +117,7 @@ public final class EngineSupervisor implements EntryMachine.Listener, AutoClosea
         this.silentLeader = new SilentLeader(requests, this::engine, settings.election());
         this.membershipChanges = new MembershipChanges(settings, lifecycle, this::engine, requests, proposals);
         this.unfitLeader = new UnfitLeader(membershipChanges, loop);
+        this.reconnector = new Reconnector(settings.election());
         this.minorityLeader = new MinorityLeader(settings.election(), requests);
         this.invited = new InvitedMembers(settings.dataDir(), membershipChanges, loop, requests);
         this.divergence = new Divergence(settings, lifecycle, environment.nodes(), this::appliedIndex);

@@ -3,7 +3,9 @@ package io.rollcall.raft.group;
 import io.rollcall.raft.engine.Engine;
 import io.rollcall.raft.engine.GroupState;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.apache.ratis.protocol.RaftPeerId;
 
@@ -21,6 +23,9 @@ public final class Reconnector {
     /** After this number of checks in a row without a leader, the vote requests may be stuck in dead connections. */
     private static final int CHECKS_WITHOUT_LEADER = 2;
 
+    /** How long a follower may be silent before its connection counts as dead. */
+    private final Duration followerSilence;
+
     /** When each member was last reconnected because of a failed write. Guarded by this. */
     private final Map<RaftPeerId, Long> forWritesAtNanos = new HashMap<>();
 
@@ -28,6 +33,12 @@ public final class Reconnector {
     private final Map<RaftPeerId, Long> forLogAtNanos = new HashMap<>();
 
     private int checksWithoutLeader;
+
+    Reconnector(Duration electionTimeout) {
+        // An idle follower answers only heartbeats, which are half a timeout apart. In a new term, the engine also
+        // reports each follower as silent for two timeouts.
+        followerSilence = Collections.max(List.of(SILENCE, electionTimeout.multipliedBy(4)));
+    }
 
     /** Reconnects to a member after a write has failed or got no answer, at most once per {@link #PAUSE}. */
     public void renewForWrites(Engine running, RaftPeerId to, long nowNanos) {
@@ -41,7 +52,7 @@ public final class Reconnector {
         GroupState group = running.group();
         boolean hasLeader = group.leaderId().isPresent();
         checksWithoutLeader = group.isOpen() && !hasLeader ? checksWithoutLeader + 1 : 0;
-        for (RaftPeerId silent : group.silentFor(SILENCE)) {
+        for (RaftPeerId silent : group.silentFor(followerSilence)) {
             // Closing a connection that works would lose the votes and questions that are on their way.
             boolean seemsDead = hasLeader
                     || (checksWithoutLeader >= CHECKS_WITHOUT_LEADER
