@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.Future;
 
 /** Registers instances as their clients would, which works with every Eureka-compatible registry. */
@@ -38,38 +39,70 @@ final class RegistrationSender {
     private final Console console;
     private final Map<InstanceKey, String> refused = new LinkedHashMap<>();
     private int accepted;
+    private long lastProgress;
 
     RegistrationSender(RegistryHttp http, RegistryAddress address, URI base, Console console) {
         this.http = http;
         this.address = address;
         this.base = base;
         this.console = console;
+        this.lastProgress = console.nanos().getAsLong();
     }
 
     private record InFlight(RegisteredInstance instance, Future<WholeAnswer> exchange) {}
 
-    Map<InstanceKey, String> all(List<RegisteredInstance> instances) {
+    void send(List<RegisteredInstance> instances) {
         Queue<InFlight> inFlight = new ArrayDeque<>();
-        long lastProgress = console.nanos().getAsLong();
         try {
             for (RegisteredInstance instance : instances) {
                 if (inFlight.size() == IN_FLIGHT) {
                     complete(inFlight.remove());
                 }
                 inFlight.add(new InFlight(instance, http.start(request(instance), MAX_ANSWER_BYTES)));
-                if (console.since(lastProgress).compareTo(BETWEEN_PROGRESS) >= 0) {
-                    lastProgress = console.nanos().getAsLong();
-                    console.err().println("registered " + accepted + " of " + instances.size());
-                }
+                progress("registered", accepted, instances.size());
             }
             while (!inFlight.isEmpty()) {
                 complete(inFlight.remove());
             }
-            return refused;
         } catch (CommandFailedException trouble) {
             inFlight.forEach(this::countIfAccepted);
             throw new CommandFailedException(trouble.getMessage() + ". Before that " + accepted + " of "
                     + instances.size() + " were imported; the same command continues there");
+        }
+    }
+
+    /** Checks that the registry has the instances that it accepted. */
+    void confirm(List<RegisteredInstance> sent, Listing after) {
+        Set<InstanceKey> listed = ListingComparison.byKey(after).keySet();
+        int checked = 0;
+        for (RegisteredInstance instance : sent) {
+            InstanceKey key = instance.key();
+            // Eureka caches its list for 30 s, but not the response for one instance.
+            if (!refused.containsKey(key) && !listed.contains(key) && !has(key)) {
+                refused.put(
+                        key,
+                        "it was taken, and is not there now: deregistered meanwhile, or its lease of "
+                                + instance.instance().lease().durationSeconds() + " s is over");
+            }
+            progress("checked", ++checked, sent.size());
+        }
+    }
+
+    /** The instances that the registry has rejected or lost, each with the reason. */
+    Map<InstanceKey, String> refused() {
+        return refused;
+    }
+
+    private boolean has(InstanceKey key) {
+        URI uri = base.resolve("apps/" + NodeClient.path(key.app(), key.id()));
+        OutgoingRequest request = RegistryHttp.request(address, "GET", uri).with("Accept", "application/json");
+        return http.send(address, request, MAX_ANSWER_BYTES).status() == 200;
+    }
+
+    private void progress(String verb, int done, int all) {
+        if (console.since(lastProgress).compareTo(BETWEEN_PROGRESS) >= 0) {
+            lastProgress = console.nanos().getAsLong();
+            console.err().println(verb + " " + done + " of " + all);
         }
     }
 

@@ -19,7 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -70,8 +69,10 @@ final class RegistryImport {
         ImportPlan plan = plan(source, target);
         odd(source);
         Map<InstanceKey, String> refused = new LinkedHashMap<>(plan.refused());
-        refused.putAll(new RegistrationSender(http, to, target.base(), console).all(plan.bring()));
-        addMissing(reader.read(to), plan.bring(), refused);
+        RegistrationSender sender = new RegistrationSender(http, to, target.base(), console);
+        sender.send(plan.bring());
+        sender.confirm(plan.bring(), reader.read(to));
+        refused.putAll(sender.refused());
         exceptions(source, plan, refused);
         int came = plan.bring().size() + plan.refused().size() - refused.size();
         out.println(Words.counted(came, "instance") + " came over, "
@@ -127,18 +128,6 @@ final class RegistryImport {
             out.println("to:   " + target.base() + " has " + target.size());
         }
         return ImportPlan.of(source, target, console.wall().millis());
-    }
-
-    private static void addMissing(Listing after, List<RegisteredInstance> brought, Map<InstanceKey, String> refused) {
-        Set<InstanceKey> there = ListingComparison.byKey(after).keySet();
-        for (RegisteredInstance instance : brought) {
-            if (!there.contains(instance.key())) {
-                refused.putIfAbsent(
-                        instance.key(),
-                        "it was taken, and is not there now: deregistered meanwhile, or its lease of "
-                                + instance.instance().lease().durationSeconds() + " s is over");
-            }
-        }
     }
 
     private static String leases(List<RegisteredInstance> brought) {

@@ -249,6 +249,22 @@ class ImportCommandTest {
     }
 
     @Test
+    void an_instance_that_is_missing_only_from_a_cached_list_counts_as_imported() {
+        old.lists(Listings.json());
+        String two = Listings.json(shown(instance("ORDERS", "web 1:80")), shown(instance("ORDERS", "lost")));
+        old.answers("/source/eureka/apps", ListingServer.json(two));
+        old.mock.stubFor(post(anyUrl()).willReturn(aResponse().withStatus(204)));
+        old.answers("/eureka/apps/ORDERS/web%201%3A80", ListingServer.json("{}"));
+
+        CommandRun run = CommandRun.of("import", "--from", old.url("/source/"), "--to", old.url())
+                .expect(1);
+
+        assertThat(run.out())
+                .contains("not taken: ORDERS/lost: it was taken, and is not there now")
+                .contains("1 instance came over, 0 were there alike, 0 were left, 1 did not come.");
+    }
+
+    @Test
     void a_target_that_refuses_the_credentials_is_not_retried_and_the_reason_is_printed() {
         old.lists(Listings.json());
         old.answers("/source/eureka/apps", ListingServer.json(Listings.json(shown(instance("ORDERS", "o")))));
