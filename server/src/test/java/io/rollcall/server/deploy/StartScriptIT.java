@@ -33,6 +33,9 @@ class StartScriptIT {
     private static final String AGENTS =
             "-javaagent:agent.jar -agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:0";
 
+    /** At its low priority, the JVM that builds the archive would get almost no CPU time beside other tests. */
+    private static final String WITHOUT_NICE = "nice() { \"$@\"; }; export -f nice; ";
+
     private final Path folder;
 
     @AutoClose
@@ -50,7 +53,7 @@ class StartScriptIT {
     /** Starts and stops a node, and returns whether its classes came from the archive. */
     private boolean usesArchive(String options) throws IOException {
         shell.environment.put("ROLLCALL_JAVA_OPTS", "-Xmx128m -Xlog:class+load:file=loaded " + options);
-        TestProcess node = shell.start("exec bash script --port 0");
+        TestProcess node = shell.start(WITHOUT_NICE + "exec bash script --port 0");
         node.awaitLine(Pattern.compile("Eureka clients"), Eventually.PATIENCE);
         assertThat(node.stop()).as(node.output()).isZero();
         return Files.readString(folder.resolve("loaded")).contains("io.rollcall.server.Main source: shared");
