@@ -124,7 +124,8 @@ class AllReadersTest {
                 "1130161 LOST_HOST,DNS_OUTAGE,LATE_WRITES,RESTART_IN_SPLIT,RESTART_WITHOUT_DNS,OUTDATED_LISTS",
                 "9100064 ONE_WAY",
                 "9300009 ONE_WAY",
-                "9200046 FIREWALLS,PAUSE,ROLLING_RESTART,DNS_OUTAGE,RESTART_WITHOUT_DNS"
+                "9200046 FIREWALLS,PAUSE,ROLLING_RESTART,DNS_OUTAGE,RESTART_WITHOUT_DNS",
+                "1200000052 STOP_OF_ALL,DNS_OUTAGE,CRASHES,LOST_HOST,BACK_OFF,OUTDATED_LISTS,PAUSE"
             })
     void each_reader_gets_a_true_list_in_a_run_with_all_sdks_that_once_failed(
             long seed, String faults, @TempDir Path folder) {

@@ -56,6 +56,12 @@ final class FaultRun implements AutoCloseable {
     /** Deaths at this distance in seconds never set off self-preservation. */
     private static final int SECONDS_PER_CRASH = 25;
 
+    /**
+     * How many cancels late registrations may undo in one fault. These instances expire together, so more of them could
+     * set off self-preservation with the crashes of that minute.
+     */
+    private static final int UNDONE_CANCELS = 2;
+
     private static final int LONGEST_START_SECONDS = 30;
 
     final VirtualCluster cluster;
@@ -87,6 +93,7 @@ final class FaultRun implements AutoCloseable {
     private int witnessSeconds;
     private long calmSince;
     private long nextCrashAt;
+    private int undoneCancels;
     private int addresses;
     private int grpcWriters;
 
@@ -141,6 +148,7 @@ final class FaultRun implements AutoCloseable {
     /** Runs a fault and the recovery from it. No change follows the fault, because that would repair a stale list. */
     void disturb(Runnable fault) {
         truth.faultBegins();
+        undoneCancels = 0;
         fault.run();
         passUntilReady();
         note("the fault has ended");
@@ -437,6 +445,11 @@ final class FaultRun implements AutoCloseable {
         }
         nextCrashAt = cluster.second() + SECONDS_PER_CRASH;
         return true;
+    }
+
+    /** Returns whether a late registration may undo one more cancel, and counts it. */
+    boolean takeUndoneCancel() {
+        return ++undoneCancels <= UNDONE_CANCELS;
     }
 
     /** Lets no instance die in the minute for which self-preservation counts evictions. */

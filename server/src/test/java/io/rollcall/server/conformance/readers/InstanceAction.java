@@ -69,6 +69,10 @@ enum InstanceAction {
 
     /** Returns whether a node has confirmed the cancel. */
     private static boolean cancel(FaultRun run, InstanceWriter writer) {
+        if (writer.hasUnreadRequests() && !run.takeUndoneCancel()) {
+            run.cluster.note(writer + " hangs up on the paused node");
+            writer.abandonUnreadRequests();
+        }
         run.remove(writer, "cancels");
         boolean isConfirmed = writer.cancel();
         run.ports.set(writer.address, Result.REFUSED);

@@ -168,9 +168,19 @@ public abstract class InstanceWriter {
     /** Goes on after a silence. A Eureka client renews at once. */
     public void resume() {}
 
+    /** Whether a paused node will still read a request, which may undo a cancel. */
+    public final boolean hasUnreadRequests() {
+        return nodes.hasUnreadRequests();
+    }
+
+    /** Closes the connections of the unread requests, so that they have no effect. */
+    public final void abandonUnreadRequests() {
+        nodes.hangUp();
+    }
+
     /** Cancels the instance and ends the client. Returns whether a node has confirmed, and no older request can follow. */
     public final boolean cancel() {
-        boolean isConfirmed = deregister() && !nodes.hasUnreadRequests();
+        boolean isConfirmed = deregister() && !hasUnreadRequests();
         crash();
         return isConfirmed;
     }

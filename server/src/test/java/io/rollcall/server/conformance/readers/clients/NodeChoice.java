@@ -3,6 +3,8 @@ package io.rollcall.server.conformance.readers.clients;
 import io.rollcall.server.node.VirtualCluster;
 import io.rollcall.server.node.VirtualNode;
 import io.rollcall.testkit.HttpAnswer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -17,8 +19,10 @@ public final class NodeChoice {
     /** Gives the node that a request tries first, from the node that answered last. */
     private final IntUnaryOperator first;
 
+    /** The requests that wait in the sockets of paused nodes. */
+    private final List<Runnable> unread = new ArrayList<>();
+
     private int last;
-    private int unread;
     private boolean hasLeft;
 
     private NodeChoice(VirtualCluster cluster, int start, IntUnaryOperator first) {
@@ -89,18 +93,24 @@ public final class NodeChoice {
         });
     }
 
-    /** Leaves a request in the socket of a paused node. */
+    /** Leaves a request in the socket of a paused node. The connection stays open, as a proxy may keep it. */
     public void later(VirtualNode node, Runnable request) {
-        unread++;
+        unread.add(request);
         node.whenAwake(() -> {
-            unread--;
-            request.run();
+            if (unread.remove(request)) {
+                request.run();
+            }
         });
     }
 
     /** Whether a paused node will still read a request of this client. */
     public boolean hasUnreadRequests() {
-        return unread > 0;
+        return !unread.isEmpty();
+    }
+
+    /** Discards the unread requests, as a node does if their client has hung up. {@code AbandonedWritesTest} checks that. */
+    void hangUp() {
+        unread.clear();
     }
 
     private <T> Optional<T> tryEach(Function<VirtualNode, Optional<T>> attempt) {
