@@ -34,6 +34,7 @@ public final class Machine implements Kernel.Host, InstantSource {
     private long wallOffsetMillis;
     private double meanLatenessSeconds;
     private long standsStillUntil;
+    private long latestPauseEnd;
     private long stoodStill;
     private long forgiven;
     private boolean dark;
@@ -138,6 +139,12 @@ public final class Machine implements Kernel.Host, InstantSource {
         stoodStill += time.toNanos();
         forgiven += Math.max(time.minus(MOST_UNNOTICED).toNanos(), 0);
         standsStillUntil = kernel.now() + time.toNanos();
+        latestPauseEnd = Math.max(latestPauseEnd, standsStillUntil);
+    }
+
+    /** Returns until when a pause may delay messages. They keep that delay if a crash ends the pause early. */
+    public long latestPauseEnd() {
+        return latestPauseEnd;
     }
 
     public boolean isStandingStill() {

@@ -182,7 +182,7 @@ final class Scenario {
         kernel.runUntil(Math.max(
                 kernel.now(),
                 cluster.machines().stream()
-                        .mapToLong(Machine::standsStillUntil)
+                        .mapToLong(Machine::latestPauseEnd)
                         .max()
                         .orElse(0)));
         faults.end();

@@ -95,6 +95,13 @@ class SimulatorTest {
         assertThat(run(1_032_202_919, 1).runs()).isOne();
     }
 
+    /** A paused node crashes just before the faults end, and its next process gets a delayed health check result. */
+    @Test
+    @Tag("system")
+    void the_calm_begins_after_the_messages_that_a_pause_has_delayed() {
+        assertThat(run(1_300_002_657, 1).runs()).isOne();
+    }
+
     @Test
     void one_seed_gives_one_run() {
         for (long seed = 1; seed <= Repetitions.of(1); seed++) {
